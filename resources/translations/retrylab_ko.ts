@@ -10748,6 +10748,77 @@ email</source>
     </message>
 </context>
 <context>
+    <name>SlideChoice</name>
+    <message>
+        <source>No question</source>
+        <translation>질문 없음</translation>
+    </message>
+    <message>
+        <source>The number of jobs</source>
+        <translation>작업 수</translation>
+    </message>
+    <message>
+        <source>The number of emails</source>
+        <translation>메일 수</translation>
+    </message>
+    <message>
+        <source>The number of charges</source>
+        <translation>결제 수</translation>
+    </message>
+    <message>
+        <source>The rows after the crash</source>
+        <translation>장애 직후의 행 수</translation>
+    </message>
+    <message>
+        <source>The last reply</source>
+        <translation>마지막 응답</translation>
+    </message>
+    <message>
+        <source>The outcome of the requests</source>
+        <translation>요청의 결과</translation>
+    </message>
+    <message>
+        <source>Before the run</source>
+        <translation>실행 전</translation>
+    </message>
+    <message>
+        <source>Just before the crash</source>
+        <translation>장애 직전</translation>
+    </message>
+    <message>
+        <source>Just after the crash</source>
+        <translation>장애 직후</translation>
+    </message>
+    <message>
+        <source>Trace and tables</source>
+        <translation>트레이스와 테이블</translation>
+    </message>
+    <message>
+        <source>Trace and storage layers</source>
+        <translation>트레이스와 저장 계층</translation>
+    </message>
+    <message>
+        <source>Trace</source>
+        <translation>트레이스</translation>
+    </message>
+    <message>
+        <source>Tables</source>
+        <translation>테이블</translation>
+    </message>
+    <message>
+        <source>Storage layers</source>
+        <translation>저장 계층</translation>
+    </message>
+    <message>
+        <source>Tables and storage layers</source>
+        <translation>테이블과 저장 계층</translation>
+    </message>
+    <message>
+        <source>No other run</source>
+        <translation>비교하지 않음</translation>
+    </message>
+</context>
+<context>
     <name>SourceFile</name>
     <message>
         <source>Cannot read %1: %2</source>
@@ -13957,6 +14028,10 @@ email</source>
         <source>Page Down returns to the lecture.</source>
         <translation>Page Down을 누르면 강의로 돌아갑니다.</translation>
     </message>
+    <message>
+        <source>Page Down goes on to its result.</source>
+        <translation>Page Down을 누르면 결과까지 진행합니다.</translation>
+    </message>
 </context>
 <context>
     <name>retrylab::CheckListView</name>
@@ -14492,17 +14567,6 @@ email</source>
         <source>done once</source>
         <extracomment>It stands between fsyncs, and must not read as their count.</extracomment>
         <translation>한 번 처리</translation>
-    </message>
-</context>
-<context>
-    <name>retrylab::ComparisonController</name>
-    <message>
-        <source>Traffic can only be compared with other traffic.</source>
-        <translation>트래픽은 다른 트래픽 실행과만 비교할 수 있습니다.</translation>
-    </message>
-    <message>
-        <source>There is no other recent run to compare with. Select two runs in the list.</source>
-        <translation>비교할 다른 최근 실행이 없습니다. 목록에서 실행을 두 개 선택하세요.</translation>
     </message>
 </context>
 <context>
@@ -16110,22 +16174,6 @@ MIT 라이선스로 배포합니다. Qt는 GNU LGPL 버전 3에 따라 사용합
 <context>
     <name>retrylab::LectureMenu</name>
     <message>
-        <source>Present the chapter</source>
-        <translation>기본 강의 시작</translation>
-    </message>
-    <message>
-        <source>Start the supplied lecture: a question, a prediction and a live run for each topic</source>
-        <translation>기본 제공 강의를 시작합니다. 주제마다 질문하고, 예측하고, 실제로 실행합니다</translation>
-    </message>
-    <message>
-        <source>Edit a copy of the chapter</source>
-        <translation>기본 강의 복사해 편집</translation>
-    </message>
-    <message>
-        <source>Open the supplied lecture as a new document</source>
-        <translation>기본 제공 강의를 새 문서로 엽니다</translation>
-    </message>
-    <message>
         <source>Add to lecture</source>
         <translation>강의에 추가</translation>
     </message>
@@ -16250,8 +16298,153 @@ MIT 라이선스로 배포합니다. Qt는 GNU LGPL 버전 3에 따라 사용합
         <translation>현재 강의</translation>
     </message>
     <message>
-        <source>The chapter’s lecture</source>
-        <translation>기본 강의</translation>
+        <source>Present the supplied lecture</source>
+        <translation>기본 제공 강의 발표</translation>
+    </message>
+    <message>
+        <source>A question, a prediction and a live run for each topic</source>
+        <translation>주제마다 질문하고, 예측하고, 실제로 실행합니다</translation>
+    </message>
+    <message>
+        <source>Open the supplied lecture</source>
+        <translation>기본 제공 강의 열기</translation>
+    </message>
+    <message>
+        <source>Edit or export a copy of it on the Lecture page</source>
+        <translation>‘강의’ 화면에서 사본을 편집하거나 내보냅니다</translation>
+    </message>
+    <message>
+        <source>New lecture</source>
+        <translation>새 강의</translation>
+    </message>
+    <message>
+        <source>Start a lecture with a title slide</source>
+        <translation>제목 슬라이드로 새 강의를 시작합니다</translation>
+    </message>
+    <message>
+        <source>Open a lecture…</source>
+        <translation>강의 열기…</translation>
+    </message>
+    <message>
+        <source>Open a file on the Lecture page</source>
+        <translation>파일을 ‘강의’ 화면에서 엽니다</translation>
+    </message>
+    <message>
+        <source>Save the lecture as…</source>
+        <translation>강의를 다른 이름으로 저장…</translation>
+    </message>
+    <message>
+        <source>Save the lecture under another name</source>
+        <translation>강의를 다른 이름으로 저장합니다</translation>
+    </message>
+    <message>
+        <source>Close the lecture</source>
+        <translation>강의 닫기</translation>
+    </message>
+    <message>
+        <source>The supplied lecture</source>
+        <translation>기본 제공 강의</translation>
+    </message>
+</context>
+<context>
+    <name>retrylab::LectureOffer</name>
+    <message>
+        <source>When is it safe to retry?</source>
+        <translation>언제 재시도해도 안전할까요?</translation>
+    </message>
+    <message>
+        <source>The supplied lecture has %1 slides, for about 50 minutes. Each experiment asks the class for a prediction, and then runs live. Open a copy to edit or export it.</source>
+        <translation>기본 제공 강의는 슬라이드 %1장, 약 50분 분량입니다. 실험마다 학생에게 예측을 물은 뒤 그 자리에서 실행합니다. 사본을 열어 편집하거나 내보낼 수 있습니다.</translation>
+    </message>
+    <message>
+        <source>Open the supplied lecture</source>
+        <translation>기본 제공 강의 열기</translation>
+    </message>
+    <message>
+        <source>Present it</source>
+        <translation>바로 발표</translation>
+    </message>
+    <message>
+        <source>Your own lecture</source>
+        <translation>직접 만드는 강의</translation>
+    </message>
+    <message>
+        <source>Start with a title slide, or finish a run in the Lab and click “Add to lecture”.</source>
+        <translation>제목 슬라이드부터 만들거나, 실험실에서 실행을 마치고 ‘강의에 추가’를 누르세요.</translation>
+    </message>
+    <message>
+        <source>New lecture</source>
+        <translation>새 강의</translation>
+    </message>
+    <message>
+        <source>Open a file…</source>
+        <translation>파일 열기…</translation>
+    </message>
+</context>
+<context>
+    <name>retrylab::LectureView</name>
+    <message>
+        <source>File</source>
+        <translation>파일</translation>
+    </message>
+    <message>
+        <source>Start, open or close a lecture, or save it under another name</source>
+        <translation>강의를 새로 만들거나, 열거나, 닫거나, 다른 이름으로 저장합니다</translation>
+    </message>
+    <message>
+        <source>Save</source>
+        <translation>저장</translation>
+    </message>
+    <message>
+        <source>Save all the slides in one file (Ctrl+S)</source>
+        <translation>모든 슬라이드를 한 파일에 저장합니다 (Ctrl+S)</translation>
+    </message>
+    <message>
+        <source>Export</source>
+        <translation>내보내기</translation>
+    </message>
+    <message>
+        <source>Export the lecture as slides, a web page, a handout, a worksheet or figures</source>
+        <translation>강의를 슬라이드, 웹 페이지, 유인물, 학습지 또는 그림으로 내보냅니다</translation>
+    </message>
+</context>
+<context>
+    <name>retrylab::LectureWorkflow</name>
+    <message>
+        <source>Open a lecture</source>
+        <translation>강의 열기</translation>
+    </message>
+    <message>
+        <source>Run an experiment or an example to its end, and then click “Add to lecture”.</source>
+        <translation>실험이나 예제를 끝까지 실행한 뒤 ‘강의에 추가’를 누르세요.</translation>
+    </message>
+    <message>
+        <source>Add slides from a file</source>
+        <translation>파일에서 슬라이드 추가</translation>
+    </message>
+    <message>
+        <source>Added as slide %1. Edit it on the Lecture page.</source>
+        <translation>%1번 슬라이드로 추가했습니다. ‘강의’ 화면에서 편집할 수 있습니다.</translation>
+    </message>
+    <message>
+        <source>Finish a run in the Lab, and add it from there.</source>
+        <translation>실험실에서 실행을 끝낸 뒤 그곳에서 추가하세요.</translation>
+    </message>
+    <message>
+        <source>This grid cannot be a slide. Add a power-cut run instead: “Compare the levels” opens the grid while you present it.</source>
+        <translation>이 표는 슬라이드로 추가할 수 없습니다. 전원 차단 실행을 추가하면 발표 중에 ‘수준 비교’로 이 표를 열 수 있습니다.</translation>
+    </message>
+    <message>
+        <source>Only a finished run can be added to the lecture.</source>
+        <translation>끝난 실행만 강의에 추가할 수 있습니다.</translation>
+    </message>
+    <message>
+        <source>The slide has the new run. Check that its texts are still true.</source>
+        <translation>슬라이드의 실행을 바꿨습니다. 적어 둔 글이 새 실행에도 맞는지 확인하세요.</translation>
+    </message>
+    <message>
+        <source>The lecture is empty, so there is nothing to present.</source>
+        <translation>강의가 비어 있어 발표할 내용이 없습니다.</translation>
     </message>
 </context>
 <context>
@@ -16622,11 +16815,70 @@ any level</source>
     </message>
 </context>
 <context>
-    <name>retrylab::MainWindow</name>
+    <name>retrylab::ListColumn</name>
     <message>
-        <source>Only a finished run can be added to the lecture.</source>
-        <translation>끝난 실행만 강의에 추가할 수 있습니다.</translation>
+        <source>Untitled lecture</source>
+        <translation>이름 없는 강의</translation>
     </message>
+    <message>
+        <source>The lecture has unsaved changes.</source>
+        <translation>강의에 저장하지 않은 변경 사항이 있습니다.</translation>
+    </message>
+    <message>
+        <source>Add slide</source>
+        <translation>슬라이드 추가</translation>
+    </message>
+    <message>
+        <source>A run from the Lab</source>
+        <translation>실험실의 실행</translation>
+    </message>
+    <message>
+        <source>Go to the Lab, where “Add to lecture” adds a finished run</source>
+        <translation>실험실로 이동합니다. 실행을 마치고 ‘강의에 추가’를 누르세요</translation>
+    </message>
+    <message>
+        <source>Text slide</source>
+        <translation>텍스트 슬라이드</translation>
+    </message>
+    <message>
+        <source>Add a slide with only text after the selected one</source>
+        <translation>선택한 슬라이드 뒤에 글만 있는 슬라이드를 추가합니다</translation>
+    </message>
+    <message>
+        <source>Title slide</source>
+        <translation>제목 슬라이드</translation>
+    </message>
+    <message>
+        <source>Add a slide with only text at the start</source>
+        <translation>맨 앞에 글만 있는 슬라이드를 추가합니다</translation>
+    </message>
+    <message>
+        <source>From a file…</source>
+        <translation>파일에서 가져오기…</translation>
+    </message>
+    <message>
+        <source>Add the slides or runs of a file after the selected slide</source>
+        <translation>파일에 든 슬라이드나 실행을 선택한 슬라이드 뒤에 추가합니다</translation>
+    </message>
+    <message>
+        <source>Undo</source>
+        <translation>되돌리기</translation>
+    </message>
+    <message>
+        <source>Undo the last change to the lecture</source>
+        <translation>강의에서 마지막으로 바꾼 내용을 되돌립니다</translation>
+    </message>
+    <message>
+        <source>Redo</source>
+        <translation>다시 하기</translation>
+    </message>
+    <message>
+        <source>Make the undone change again</source>
+        <translation>되돌린 변경을 다시 적용합니다</translation>
+    </message>
+</context>
+<context>
+    <name>retrylab::MainWindow</name>
     <message>
         <source>Quit</source>
         <translation>끝내기</translation>
@@ -16712,18 +16964,6 @@ any level</source>
         <translation>큰 글자, 높은 대비, 간소한 컨트롤로 발표합니다</translation>
     </message>
     <message>
-        <source>This grid cannot be a lecture step. Add a power-cut run instead: “Compare the levels” opens the grid while you present it.</source>
-        <translation>이 표는 강의 항목으로 추가할 수 없습니다. 전원 차단 실행을 추가하면 발표 중에 ‘수준 비교’로 이 표를 열 수 있습니다.</translation>
-    </message>
-    <message>
-        <source>Finish a run in the Lab, and add it from there.</source>
-        <translation>실험실에서 실행을 끝낸 뒤 그곳에서 추가하세요.</translation>
-    </message>
-    <message>
-        <source>The run was added to the lecture, which is in the Lab.</source>
-        <translation>실행을 강의에 추가했습니다. ‘실험실’ 탭에서 편집할 수 있습니다.</translation>
-    </message>
-    <message>
         <source>This page as a figure…</source>
         <translation>이 페이지를 그림으로…</translation>
     </message>
@@ -16738,10 +16978,6 @@ any level</source>
     <message>
         <source>Export</source>
         <translation>내보내기</translation>
-    </message>
-    <message>
-        <source>The picture was added to the lecture, which is in the Lab.</source>
-        <translation>그림을 강의에 추가했습니다. ‘실험실’ 탭에서 편집할 수 있습니다.</translation>
     </message>
 </context>
 <context>
@@ -17055,6 +17291,14 @@ any level</source>
     <message>
         <source>Compare what the designs survive, or build your own</source>
         <translation>설계별로 견디는 장애를 비교하거나 직접 설계합니다</translation>
+    </message>
+    <message>
+        <source>Lecture</source>
+        <translation>강의</translation>
+    </message>
+    <message>
+        <source>Edit, present and export slides</source>
+        <translation>슬라이드를 편집하고, 발표하고, 내보냅니다</translation>
     </message>
 </context>
 <context>
@@ -18307,6 +18551,21 @@ any level</source>
     </message>
 </context>
 <context>
+    <name>retrylab::RunChangeBar</name>
+    <message>
+        <source>Slide %1: change the settings and click Run.</source>
+        <translation>%1번 슬라이드: 설정을 바꾸고 ‘실행’을 누르세요.</translation>
+    </message>
+    <message>
+        <source>Use this run for the slide</source>
+        <translation>이 실행을 슬라이드에 사용</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>취소</translation>
+    </message>
+</context>
+<context>
     <name>retrylab::RunControls</name>
     <message>
         <source>Run</source>
@@ -18488,10 +18747,6 @@ any level</source>
         <translation>강의 저장</translation>
     </message>
     <message>
-        <source>Save all runs in the list, with their captions</source>
-        <translation>목록의 모든 실행을 설명과 함께 저장합니다</translation>
-    </message>
-    <message>
         <source>Not saved: this run would replace the open lecture %1. Choose another name, or use “Save lecture”.</source>
         <translation>저장하지 않았습니다. 열려 있는 강의 %1 파일을 이 실행으로 덮어쓰게 됩니다. 다른 이름을 고르거나 “강의 저장”을 사용하세요.</translation>
     </message>
@@ -18516,135 +18771,20 @@ any level</source>
         <translation>웹 페이지를 저장했습니다: %1</translation>
     </message>
     <message>
-        <source>Save this run, or the lecture it belongs to, as an interactive web page</source>
-        <translation>이 실행을 단계별로 볼 수 있는 웹 페이지로 저장합니다. 강의에 속한 실행이면 강의 전체를 저장합니다</translation>
-    </message>
-    <message>
         <source>This run as a web page…</source>
         <translation>이 실행을 웹 페이지로…</translation>
     </message>
-</context>
-<context>
-    <name>retrylab::RunList</name>
     <message>
-        <source>Close the list of runs</source>
-        <translation>실행 목록 닫기</translation>
+        <source>Save all the slides in one file</source>
+        <translation>모든 슬라이드를 한 파일에 저장합니다</translation>
     </message>
     <message>
-        <source>Remove</source>
-        <translation>삭제</translation>
+        <source>Save this run, or on the Lecture page the whole lecture, as an interactive web page</source>
+        <translation>이 실행을 단계별로 볼 수 있는 웹 페이지로 저장합니다. ‘강의’ 화면에서는 강의 전체를 저장합니다</translation>
     </message>
     <message>
-        <source>Side by side</source>
-        <translation>나란히 보기</translation>
-    </message>
-    <message>
-        <source>Undo</source>
-        <translation>되돌리기</translation>
-    </message>
-    <message>
-        <source>Restore the runs you removed last</source>
-        <translation>마지막으로 뺀 실행을 되살립니다</translation>
-    </message>
-    <message>
-        <source>Save as…</source>
-        <translation>다른 이름 저장…</translation>
-    </message>
-    <message>
-        <source>Save the lecture under another name</source>
-        <translation>강의를 다른 이름으로 저장합니다</translation>
-    </message>
-    <message>
-        <source>Save</source>
-        <translation>저장</translation>
-    </message>
-    <message>
-        <source>Saved runs</source>
-        <translation>저장한 실행</translation>
-    </message>
-    <message>
-        <source>Close the list and restore your settings</source>
-        <translation>목록을 닫고 원래 설정으로 돌아갑니다</translation>
-    </message>
-    <message>
-        <source>Click a run to view it. To reorder the lecture, drag a run or press Alt+Up or Alt+Down. In a presentation, Page Down advances to the next run.</source>
-        <translation>실행을 클릭하면 표시됩니다. 실행을 끌거나 Alt+위, Alt+아래를 눌러 강의 순서를 바꿉니다. 발표 화면에서는 Page Down을 누르면 다음 실행으로 넘어갑니다.</translation>
-    </message>
-    <message>
-        <source>Remove the selected runs from the list. No files are changed.</source>
-        <translation>선택한 실행을 목록에서 제거합니다. 파일은 변경되지 않습니다.</translation>
-    </message>
-    <message>
-        <source>Save all runs in the list to one file, in order and with their captions</source>
-        <translation>목록의 모든 실행을 순서와 설명 그대로 파일 하나로 저장합니다</translation>
-    </message>
-    <message>
-        <source>Lecture</source>
-        <translation>강의</translation>
-    </message>
-    <message>
-        <source>Present</source>
-        <translation>발표</translation>
-    </message>
-    <message>
-        <source>Export</source>
-        <translation>내보내기</translation>
-    </message>
-    <message>
-        <source>Present the lecture, starting at the selected run (F11)</source>
-        <translation>선택한 실행부터 강의를 발표합니다 (F11)</translation>
-    </message>
-    <message>
-        <source>Add slide</source>
-        <translation>슬라이드 추가</translation>
-    </message>
-    <message>
-        <source>Add a slide that has only text</source>
-        <translation>글만 있는 슬라이드를 추가합니다</translation>
-    </message>
-    <message>
-        <source>Title slide</source>
-        <translation>제목 슬라이드</translation>
-    </message>
-    <message>
-        <source>Text slide</source>
-        <translation>텍스트 슬라이드</translation>
-    </message>
-    <message>
-        <source>Question and panels…</source>
-        <translation>질문과 패널…</translation>
-    </message>
-    <message>
-        <source>Choose what the class is asked, when, and what it sees</source>
-        <translation>무엇을 언제 묻고 무엇을 보여 줄지 고릅니다</translation>
-    </message>
-    <message>
-        <source>%1 (comparison)</source>
-        <translation>%1 (비교)</translation>
-    </message>
-    <message>
-        <source>%1 (selected request)</source>
-        <translation>%1 (선택한 요청)</translation>
-    </message>
-    <message>
-        <source>Export the lecture as slides, a handout, a worksheet, figures or a web page</source>
-        <translation>강의를 슬라이드, 유인물, 학습지, 그림 또는 웹 페이지로 내보냅니다</translation>
-    </message>
-    <message>
-        <source>Compare two runs side by side to find the first difference. Ctrl+click to select two. If you select only one, it is compared with the most recent run.</source>
-        <translation>두 실행을 나란히 놓고 처음 달라지는 지점을 찾습니다. Ctrl을 누른 채 클릭해 두 개를 선택하세요. 하나만 선택하면 가장 최근 실행과 비교합니다.</translation>
-    </message>
-    <message>
-        <source>Saved run</source>
-        <translation>저장한 실행</translation>
-    </message>
-    <message>
-        <source>Edit as a lecture</source>
-        <translation>강의로 편집</translation>
-    </message>
-    <message>
-        <source>Add a caption or other slides, compare, present or export</source>
-        <translation>설명이나 다른 슬라이드를 추가하고, 비교하거나 발표하거나 내보냅니다</translation>
+        <source>Lectures and runs (*.retrylab *.html)</source>
+        <translation>강의와 실행 기록 (*.retrylab *.html)</translation>
     </message>
 </context>
 <context>
@@ -18749,6 +18889,45 @@ any level</source>
     </message>
 </context>
 <context>
+    <name>retrylab::SavedRunBar</name>
+    <message>
+        <source>Choose one to view it</source>
+        <translation>볼 실행을 고르세요</translation>
+    </message>
+    <message>
+        <source>Saved run</source>
+        <translation>저장한 실행</translation>
+    </message>
+    <message>
+        <source>Saved runs</source>
+        <translation>저장한 실행</translation>
+    </message>
+    <message>
+        <source>Side by side</source>
+        <translation>나란히 보기</translation>
+    </message>
+    <message>
+        <source>Compare this run with another one of the file, and find the first difference</source>
+        <translation>이 실행을 파일의 다른 실행과 비교해 처음 달라지는 곳을 찾습니다</translation>
+    </message>
+    <message>
+        <source>Edit as a lecture</source>
+        <translation>강의로 편집</translation>
+    </message>
+    <message>
+        <source>Open the file on the Lecture page, with a slide for each run</source>
+        <translation>실행마다 슬라이드를 하나씩 만들어 ‘강의’ 화면에서 엽니다</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>닫기</translation>
+    </message>
+    <message>
+        <source>Close the file and restore your settings</source>
+        <translation>파일을 닫고 내 설정으로 돌아갑니다</translation>
+    </message>
+</context>
+<context>
     <name>retrylab::ScenarioController</name>
     <message>
         <source>Saved run</source>
@@ -18758,12 +18937,12 @@ any level</source>
 <context>
     <name>retrylab::ScenarioMenu</name>
     <message>
-        <source>Present the chapter</source>
-        <translation>기본 강의 시작</translation>
-    </message>
-    <message>
         <source>Restore my settings</source>
         <translation>원래 설정 복원</translation>
+    </message>
+    <message>
+        <source>Present the supplied lecture</source>
+        <translation>기본 제공 강의 발표</translation>
     </message>
 </context>
 <context>
@@ -19019,167 +19198,225 @@ any level</source>
         <source>Back</source>
         <translation>돌아가기</translation>
     </message>
+</context>
+<context>
+    <name>retrylab::SlideColumn</name>
     <message>
-        <source>Add to lecture</source>
-        <translation>강의에 추가</translation>
+        <source>The lecture has no slides. Add one below the list, or finish a run in the Lab and click “Add to lecture”.</source>
+        <translation>슬라이드가 없습니다. 목록 아래에서 추가하거나, 실험실에서 실행을 마치고 ‘강의에 추가’를 누르세요.</translation>
     </message>
     <message>
-        <source>Add this comparison to the lecture as one step</source>
-        <translation>이 비교를 강의에 한 항목으로 추가합니다</translation>
+        <source>Recording the commit for the picture…</source>
+        <translation>그림에 쓸 커밋을 기록하는 중…</translation>
+    </message>
+    <message>
+        <source>The designs are still being tested, and the table fills in.</source>
+        <translation>설계를 테스트하는 중입니다. 결과가 나오는 대로 표가 채워집니다.</translation>
+    </message>
+    <message>
+        <source>The trace is too long for one slide. This is page %1 of %2.</source>
+        <translation>트레이스가 길어 여러 장으로 나뉩니다. %2장 중 %1번째입니다.</translation>
+    </message>
+    <message>
+        <source>The slide as it is exported.</source>
+        <translation>내보낸 파일에 나오는 모습입니다.</translation>
+    </message>
+    <message>
+        <source>The slide as it is exported. A presentation plays its run.</source>
+        <translation>내보낸 파일에 나오는 모습입니다. 발표할 때는 실행이 차례로 진행됩니다.</translation>
+    </message>
+    <message>
+        <source>Side of the slide</source>
+        <translation>슬라이드의 면</translation>
+    </message>
+    <message>
+        <source>Question</source>
+        <translation>질문</translation>
+    </message>
+    <message>
+        <source>What the class sees before the run</source>
+        <translation>실행 전에 학생이 보는 화면</translation>
+    </message>
+    <message>
+        <source>Answer</source>
+        <translation>답 보기</translation>
+    </message>
+    <message>
+        <source>What the class sees after the run</source>
+        <translation>실행 후에 학생이 보는 화면</translation>
+    </message>
+    <message>
+        <source>Show the next page</source>
+        <translation>다음 장 보기</translation>
+    </message>
+    <message>
+        <source>Change its run in the Lab</source>
+        <translation>실험실에서 실행 바꾸기</translation>
+    </message>
+    <message>
+        <source>Open this run in the Lab, where you can replace it with another one</source>
+        <translation>이 실행을 실험실에서 엽니다. 거기서 다른 실행으로 바꿀 수 있습니다</translation>
     </message>
 </context>
 <context>
-    <name>retrylab::SlideEditor</name>
+    <name>retrylab::SlideFields</name>
     <message>
-        <source>Name</source>
-        <translation>이름</translation>
+        <source>One or two sentences that do not give the answer away</source>
+        <translation>정답이 드러나지 않는 한두 문장</translation>
     </message>
     <message>
-        <source>Title of the lecture</source>
-        <translation>강의 제목</translation>
+        <source>A line that starts with “- ” gets a bullet</source>
+        <translation>‘- ’로 시작하는 줄에는 글머리 기호가 붙습니다</translation>
     </message>
     <message>
-        <source>Title of the slide</source>
-        <translation>슬라이드 제목</translation>
+        <source>The lesson in a few words</source>
+        <translation>배울 점을 몇 마디로</translation>
     </message>
     <message>
-        <source>Text of the slide</source>
-        <translation>슬라이드 본문</translation>
+        <source>If this is empty, the slide states the run’s result</source>
+        <translation>비워 두면 실행 결과가 나옵니다</translation>
     </message>
     <message>
-        <source>Caption for the class</source>
-        <translation>강의용 설명</translation>
+        <source>What happens</source>
+        <translation>상황 설명</translation>
     </message>
     <message>
-        <source>The class sees this from the start</source>
-        <translation>처음부터 학생들에게 보입니다</translation>
+        <source>Text</source>
+        <translation>본문</translation>
     </message>
     <message>
-        <source>Select a run to add a caption</source>
-        <translation>설명을 붙일 실행을 고르세요</translation>
+        <source>The class sees this below the title</source>
+        <translation>제목 아래에 표시됩니다</translation>
     </message>
     <message>
-        <source>Start a line with a hyphen and a space for a bullet</source>
-        <translation>줄을 하이픈과 공백으로 시작하면 글머리표가 됩니다</translation>
-    </message>
-    <message>
-        <source>This caption appears above the run</source>
-        <translation>이 설명은 실행 위에 표시됩니다</translation>
-    </message>
-    <message>
-        <source>Conclusion</source>
-        <translation>결론</translation>
-    </message>
-    <message>
-        <source>This replaces the caption when the run has ended</source>
-        <translation>실행이 끝나면 설명 대신 표시됩니다</translation>
-    </message>
-    <message>
-        <source>Slides show only the first %L1 characters.</source>
-        <translation>슬라이드에는 처음 %L1자만 나옵니다.</translation>
-    </message>
-    <message>
-        <source>Show the conclusion</source>
-        <translation>결론 보기</translation>
-    </message>
-    <message>
-        <source>Title of the answer</source>
-        <translation>정답 제목</translation>
-    </message>
-    <message>
-        <source>The lesson in a few words. It replaces the name when the run has ended.</source>
-        <translation>이 실행의 요점을 짧게 적습니다. 실행이 끝나면 이름 대신 표시됩니다.</translation>
-    </message>
-</context>
-<context>
-    <name>retrylab::SlideOptionsDialog</name>
-    <message>
-        <source>Tables</source>
-        <translation>테이블</translation>
-    </message>
-    <message>
-        <source>Storage layers</source>
-        <translation>저장 계층</translation>
-    </message>
-    <message>
-        <source>Run it again live on the lab file, instead of replaying it</source>
-        <translation>기록을 재생하지 않고 실험 파일에서 실제로 다시 실행</translation>
-    </message>
-    <message>
-        <source>Optional: it can be skipped when time is short</source>
-        <translation>생략 가능: 시간이 부족하면 건너뛸 수 있음</translation>
-    </message>
-    <message>
-        <source>Question and panels</source>
-        <translation>질문과 패널</translation>
+        <source>Run it again on the lab file, instead of replaying its recording</source>
+        <translation>기록을 재생하지 않고 실험 파일에서 다시 실행합니다</translation>
     </message>
     <message>
         <source>This run depends on earlier rows or on manual actions, so it can only be replayed</source>
         <translation>이전 행이나 수동 조작에 의존하는 실행이라 재생만 할 수 있습니다</translation>
     </message>
     <message>
-        <source>Ask for</source>
-        <translation>물을 내용</translation>
+        <source>Title</source>
+        <translation>제목</translation>
     </message>
     <message>
-        <source>Wording</source>
+        <source>The class sees this from the start</source>
+        <translation>처음부터 학생들에게 보입니다</translation>
+    </message>
+    <message>
+        <source>Question</source>
+        <translation>질문</translation>
+    </message>
+    <message>
+        <source>What the class predicts. The options and the right answer come from the run.</source>
+        <translation>학생이 예측할 내용입니다. 선택지와 정답은 실행에서 나옵니다.</translation>
+    </message>
+    <message>
+        <source>Wording of the question</source>
         <translation>질문 문구</translation>
     </message>
     <message>
-        <source>Choices</source>
-        <translation>보기</translation>
+        <source>Ask the same question in your own words</source>
+        <translation>같은 질문을 원하는 표현으로 바꿉니다</translation>
     </message>
     <message>
-        <source>When</source>
+        <source>When to ask</source>
         <translation>묻는 시점</translation>
     </message>
     <message>
-        <source>Show</source>
-        <translation>보여 줄 패널</translation>
+        <source>If this moment would show the answer, the question is asked earlier</source>
+        <translation>이 시점에 정답이 드러나면 그보다 앞서 묻습니다</translation>
     </message>
     <message>
-        <source>nothing</source>
-        <translation>묻지 않음</translation>
+        <source>Title of the answer</source>
+        <translation>정답 제목</translation>
     </message>
     <message>
-        <source>the number of jobs</source>
-        <translation>작업 수</translation>
+        <source>This replaces the title when the run has ended</source>
+        <translation>실행이 끝나면 제목 자리에 표시됩니다</translation>
     </message>
     <message>
-        <source>the number of emails</source>
-        <translation>메일 수</translation>
+        <source>Conclusion</source>
+        <translation>결론</translation>
     </message>
     <message>
-        <source>the number of charges</source>
-        <translation>결제 건수</translation>
+        <source>This replaces “What happens” when the run has ended</source>
+        <translation>실행이 끝나면 ‘상황 설명’ 자리에 표시됩니다</translation>
     </message>
     <message>
-        <source>the rows right after the crash</source>
-        <translation>비정상 종료 직후의 행 수</translation>
+        <source>Picture</source>
+        <translation>그림</translation>
     </message>
     <message>
-        <source>the last reply</source>
-        <translation>마지막 응답</translation>
+        <source>What the class sees of the run</source>
+        <translation>실행에서 학생에게 보여 줄 부분</translation>
     </message>
     <message>
-        <source>before the run</source>
-        <translation>실행 전</translation>
+        <source>Compare with</source>
+        <translation>비교할 실행</translation>
     </message>
     <message>
-        <source>just before the crash</source>
-        <translation>비정상 종료 직전</translation>
+        <source>The answer shows that run beside this one</source>
+        <translation>정답 화면에 두 실행을 나란히 보여 줍니다</translation>
     </message>
     <message>
-        <source>just after the crash</source>
-        <translation>비정상 종료 직후</translation>
+        <source>Show the answer’s texts</source>
+        <translation>정답 제목과 결론 보기</translation>
     </message>
     <message>
-        <source>Trace</source>
-        <translation>트레이스</translation>
+        <source>Run it live when presenting</source>
+        <translation>발표할 때 실제로 실행</translation>
     </message>
     <message>
-        <source>the outcome of the requests</source>
-        <translation>요청의 결과</translation>
+        <source>Optional slide</source>
+        <translation>생략 가능한 슬라이드</translation>
+    </message>
+    <message>
+        <source>A presentation can skip the optional slides when time is short</source>
+        <translation>발표 시간이 부족하면 건너뛸 수 있습니다</translation>
+    </message>
+    <message>
+        <source>Slides show only the first %L1 characters.</source>
+        <translation>슬라이드에는 처음 %L1자만 나옵니다.</translation>
+    </message>
+</context>
+<context>
+    <name>retrylab::SlideList</name>
+    <message>
+        <source>%1 (comparison)</source>
+        <translation>%1 (비교)</translation>
+    </message>
+    <message>
+        <source>%1 (selected request)</source>
+        <translation>%1 (선택한 요청)</translation>
+    </message>
+    <message>
+        <source>Slides</source>
+        <translation>슬라이드</translation>
+    </message>
+    <message>
+        <source>Move up</source>
+        <translation>위로 이동</translation>
+    </message>
+    <message>
+        <source>Move down</source>
+        <translation>아래로 이동</translation>
+    </message>
+    <message>
+        <source>Remove</source>
+        <translation>삭제</translation>
+    </message>
+    <message>
+        <source>Remove the selected slides (Delete)</source>
+        <translation>선택한 슬라이드를 삭제합니다 (Delete)</translation>
+    </message>
+</context>
+<context>
+    <name>retrylab::SlidePreview</name>
+    <message>
+        <source>Preview of the slide</source>
+        <translation>슬라이드 미리 보기</translation>
     </message>
 </context>
 <context>

@@ -24,9 +24,10 @@ class TestStructure : public QObject
         {"ui", {{"window"}, {"export"}, {"pages"}, {"views"}, {"session"}, {"widgets"}}},
         {"ui/window", {{"files", "help", "recovery"}}},
         {"ui/export", {{"blocks"}}},
-        {"ui/pages", {{"classroom", "course", "designs", "durability", "lab", "retention"}, {"coding", "puzzles"}}},
+        {"ui/pages", {{"lecture"}, {"classroom", "course", "designs", "durability", "lab", "retention"}, {"coding", "puzzles"}}},
         {"ui/pages/coding", {{"playback"}, {"editor"}}},
         {"ui/pages/lab", {{"presentation", "settings"}, {"state"}}},
+        {"ui/pages/lecture", {{"editor", "presenting"}, {"document"}}},
         {"ui/views",
          {{"durability", "questions", "run"}, {"code", "guarantees", "steps", "tables", "timeline"}, {"explanation", "trace"}}},
         {"ui/views/timeline", {{"model"}}},
@@ -151,6 +152,8 @@ private Q_SLOTS:
         QVERIFY(!mayInclude("app/cli/a.h", "tests/support/b.h"));
         QVERIFY(!mayInclude("app/unlisted/a.h", "app/support/base/b.h"));
         QVERIFY(!mayInclude("ui/pages/designs/a.h", "ui/pages/lab/b.h"));
+        QVERIFY(mayInclude("ui/pages/lecture/a.h", "ui/pages/lab/b.h"));
+        QVERIFY(!mayInclude("ui/pages/lab/presentation/a.h", "ui/pages/lecture/document/b.h"));
         QVERIFY(!mayInclude("ui/window/help/a.h", "ui/window/b.h"));
     }
 

@@ -3,6 +3,7 @@
 #include "pages/coding/codingpage.h"
 #include "pages/coding/editor/codeeditor.h"
 #include "pages/durability/durabilityview.h"
+#include "pages/lecture/editor/slidepreview.h"
 #include "support/classfolder.h"
 #include "support/stagesolution.h"
 #include "ui/window/windowtest.h"
@@ -147,6 +148,12 @@ private Q_SLOTS:
             QTRY_VERIFY(now().eventCount() > events && m_window->session().state() != LabSession::State::Running);
         }
         save(*m_window, "lecture-answer");
+
+        m_window->setPresenting(false);
+        m_window->resize(kSize);
+        clickSegment("slideSide", 1);
+        QTRY_VERIFY(find<SlidePreview>()->isUpToDate());
+        save(*m_window, "lecture-page");
     }
 
     void grading()

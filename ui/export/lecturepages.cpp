@@ -244,26 +244,33 @@ Figure paperFigure(const SavedRun &run, FigurePart part, qsizetype position)
 
 } // namespace
 
+QList<SlidePreview::Painting> slidePages(const SlideSide &side, Scheme scheme)
+{
+    const SavedRun &run = side.slide;
+    const Slide slide = printedSlideOf(run);
+    const QString number = LecturePagesText::tr("%1 of %2").arg(side.row + 1).arg(side.count);
+    QList<PageColumn> pages;
+    if (pictureOfTextSlide(run))
+        pages << picturePage(scheme, slide, run, number);
+    else if (run.isText())
+        pages << textPage({scheme, kSlideWidth}, slide, number, side.row == 0 && !run.commitCut);
+    else
+        pages = side.isAnswer ? answerPages(scheme, slide, run, number) : questionPages(scheme, slide, run, number);
+    QList<SlidePreview::Painting> paintings;
+    for (const PageColumn &page : std::as_const(pages))
+        paintings << page.asPage(kSlideSize, {kSlideMargin, kSlideTop});
+    return paintings;
+}
+
 Document lectureSlides(const QList<SavedRun> &runs, Scheme scheme)
 {
-    const PageColumn empty(scheme, kSlideWidth);
     Document document{lectureTitle(runs), kSlideSize};
-    const auto addPage = [&document](const PageColumn &page) {
-        document.pages << page.asPage(kSlideSize, {kSlideMargin, kSlideTop});
-    };
-    for (qsizetype i = 0; i < runs.size(); ++i) {
-        const SavedRun &run = runs[i];
-        const Slide slide = printedSlideOf(run);
-        const QString number = LecturePagesText::tr("%1 of %2").arg(i + 1).arg(runs.size());
-        document.userTexts += userTextsOfRun(run, i + 1);
-        if (pictureOfTextSlide(run)) {
-            addPage(picturePage(scheme, slide, run, number));
-        } else if (run.isText()) {
-            addPage(textPage(empty, slide, number, i == 0));
-        } else {
-            for (const PageColumn &page : questionPages(scheme, slide, run, number) + answerPages(scheme, slide, run, number))
-                addPage(page);
-        }
+    const int count = int(runs.size());
+    for (int row = 0; row < count; ++row) {
+        document.userTexts += userTextsOfRun(runs[row], row + 1);
+        document.pages += slidePages({runs[row], row, count, false}, scheme);
+        if (!runs[row].isText())
+            document.pages += slidePages({runs[row], row, count, true}, scheme);
     }
     return document;
 }

@@ -2,12 +2,15 @@
 
 #include "export/figurefile.h"
 #include "export/lecture/notesfigure.h"
+#include "pages/lecture/editor/slidepreview.h"
 
 // The printed forms of a lecture, in the current language. Use them in the GUI thread.
 namespace retrylab {
 
 /// 16:9 pages: the question and the answer for each run, and one for each text slide.
 Document lectureSlides(const QList<SavedRun> &runs, Scheme scheme);
+/// Those of them that show one side of one slide.
+QList<SlidePreview::Painting> slidePages(const SlideSide &side, Scheme scheme);
 /// A4 pages in greyscale, with room for a prediction and a reason. They leave out the text slides.
 Document lectureWorksheet(const QList<SavedRun> &runs);
 Document lectureAnswerKey(const QList<SavedRun> &runs);

@@ -1,7 +1,7 @@
 #include "export/pagecolumn.h"
 
 #include "export/lecture/slide.h"
-#include "pages/lab/presentation/slidebody.h"
+#include "pages/lecture/presenting/slidebody.h"
 
 #include <QFontMetricsF>
 #include <QPainter>

@@ -1,5 +1,7 @@
 #pragma once
 
+#include "export/runfile/runfile.h"
+#include "model/history/moment.h"
 #include "session/exportable.h"
 
 #include <QCoreApplication>
@@ -51,8 +53,13 @@ public:
         const auto run = content.schedule ? std::optional(content.schedule->recording) : content.run;
         return run ? QList{*run} : QList<Recording>();
     }
-    /// The picture that "Add to lecture" adds instead of a run.
-    virtual std::optional<CommitCut> commitCut() const { return std::nullopt; }
+    /// What "Add to lecture" adds: by default, the page's only run, once it has ended.
+    virtual std::optional<SavedRun> asSlide() const
+    {
+        const QList<Recording> shown = runs();
+        return shown.size() == 1 && endOf(shown.constFirst()).hasEnded() ? std::optional(SavedRun{shown.constFirst()})
+                                                                         : std::nullopt;
+    }
     FigureContent figureContent() const override { return {}; }
     QList<std::pair<QString, Sheet>> sheets() const override { return {}; }
 

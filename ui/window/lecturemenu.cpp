@@ -1,7 +1,8 @@
 #include "window/lecturemenu.h"
 
 #include "export/lecture/chapterlecture.h"
-#include "pages/lab/presentation/runlist.h"
+#include "export/lecturepages.h"
+#include "pages/lecture/document/lecturedocument.h"
 #include "window/files/lecturefile.h"
 #include "window/files/runfiles.h"
 
@@ -17,50 +18,86 @@ LectureMenu::LectureMenu(QWidget *window, RunFiles &files, QString workerProgram
     : QMenu(window), m_files(files), m_workerProgram(std::move(workerProgram)), m_actions(window, &LectureMenu::tr),
       m_export(new QMenu(this))
 {
-    const auto add = [this](QMenu &menu, const QString &id, const QKeySequence &key, const char *name, const char *tip,
-                            const std::function<void()> &act) {
-        QAction *action = m_actions.add(key, name, tip, act);
-        action->setObjectName(id);
-        menu.addAction(action);
-    };
-    add(*this, u"presentChapter"_s, {}, QT_TR_NOOP("Present the chapter"),
-        QT_TR_NOOP("Start the supplied lecture: a question, a prediction and a live run for each topic"),
-        [this] { openChapter(true); });
-    add(*this, u"editChapter"_s, {}, QT_TR_NOOP("Edit a copy of the chapter"),
-        QT_TR_NOOP("Open the supplied lecture as a new document"), [this] { openChapter(false); });
+    m_presentSupplied = addEntry(*this, u"presentChapter"_s, QT_TR_NOOP("Present the supplied lecture"),
+                                 QT_TR_NOOP("A question, a prediction and a live run for each topic"),
+                                 [this] { openSupplied(true); });
+    m_openSupplied = addEntry(*this, u"editChapter"_s, QT_TR_NOOP("Open the supplied lecture"),
+                              QT_TR_NOOP("Edit or export a copy of it on the Lecture page"), [this] { openSupplied(false); });
     addSeparator();
-    add(*this, u"addToLecture"_s, Qt::CTRL | Qt::Key_L, QT_TR_NOOP("Add to lecture"),
-        QT_TR_NOOP("Add the finished run to the open lecture, or start a new lecture with it"), [this] { Q_EMIT addWanted(); });
-    add(*m_export, u"exportSlides"_s, {}, QT_TR_NOOP("Slides (PDF)…"),
-        QT_TR_NOOP("16:9 slides, with a question and an answer for each run"), [this] { exportAs(u"slides"_s); });
-    add(*m_export, u"exportPowerPoint"_s, {}, QT_TR_NOOP("Slides (PowerPoint)…"),
-        QT_TR_NOOP("The same slides, with text that you can edit. This needs Pandoc."), [this] { exportAs(u"powerpoint"_s); });
-    add(*m_export, u"exportWord"_s, {}, QT_TR_NOOP("Handout (Word)…"),
-        QT_TR_NOOP("Each question with its answer and evidence, in a document that you can edit. This needs Pandoc."),
-        [this] { exportAs(u"word"_s); });
-    add(*m_export, u"exportNotes"_s, {}, QT_TR_NOOP("Notes (Markdown)…"),
-        QT_TR_NOOP("A folder of Markdown and figures, for Beamer or for your own template"), [this] { exportAs(u"notes"_s); });
-    add(*m_export, u"exportWorksheet"_s, {}, QT_TR_NOOP("Worksheet and answer key (PDF)…"), QT_TR_NOOP("Two files for printing"),
-        [this] { exportAs(u"worksheet"_s); });
-    add(*m_export, u"exportFigures"_s, {}, QT_TR_NOOP("Folder of figures…"), QT_TR_NOOP("One PNG image for each run"),
-        [this] { exportAs(u"figures"_s); });
-    add(*m_export, u"exportColumnFigures"_s, {}, QT_TR_NOOP("Figures for a printed column…"),
-        QT_TR_NOOP("One PNG image for each run, 85 mm wide"), [this] { exportAs(u"figures"_s, u"column"_s); });
-    add(*m_export, u"exportPage"_s, {}, QT_TR_NOOP("Web page…"), QT_TR_NOOP("One interactive page with all the runs"),
-        [this] { exportAs(u"page"_s); });
-    m_export->setToolTipsVisible(true);
+    m_new = addEntry(*this, u"newLecture"_s, QT_TR_NOOP("New lecture"), QT_TR_NOOP("Start a lecture with a title slide"),
+                     [this] { Q_EMIT newWanted(); });
+    m_open = addEntry(*this, u"openLecture"_s, QT_TR_NOOP("Open a lecture…"), QT_TR_NOOP("Open a file on the Lecture page"),
+                      [this] { Q_EMIT fileWanted(); });
+    addEntry(*this, u"addToLecture"_s, QT_TR_NOOP("Add to lecture"),
+             QT_TR_NOOP("Add the finished run to the open lecture, or start a new lecture with it"),
+             [this] { Q_EMIT addWanted(); })
+        ->setShortcut(Qt::CTRL | Qt::Key_L);
+    m_saveAs = addEntry(*this, u"saveLectureAs"_s, QT_TR_NOOP("Save the lecture as…"),
+                        QT_TR_NOOP("Save the lecture under another name"), [this] { m_files.lecture().saveAs(); });
+    m_close = addEntry(*this, u"closeLecture"_s, QT_TR_NOOP("Close the lecture"), nullptr,
+                       [this] { m_files.lecture().closeThen([] {}); });
+    addExports();
+    connect(&files.lecture().document(), &LectureDocument::replaced, this, &LectureMenu::retranslate);
+}
 
-    connect(&files.lecture(), &LectureFile::openChanged, this, &LectureMenu::retranslate);
+QAction *LectureMenu::addEntry(QMenu &menu, const QString &id, const char *name, const char *tip,
+                               const std::function<void()> &act)
+{
+    QAction *action = m_actions.add({}, name, tip, act);
+    action->setObjectName(id);
+    menu.addAction(action);
+    return action;
+}
+
+void LectureMenu::addExports()
+{
+    const auto add = [this](const QString &id, const QString &kind, const char *name, const char *tip,
+                            const QString &preset = {}) {
+        addEntry(*m_export, id, name, tip, [this, kind, preset] { exportAs(kind, preset); });
+    };
+    add(u"exportSlides"_s, u"slides"_s, QT_TR_NOOP("Slides (PDF)…"),
+        QT_TR_NOOP("16:9 slides, with a question and an answer for each run"));
+    add(u"exportPowerPoint"_s, u"powerpoint"_s, QT_TR_NOOP("Slides (PowerPoint)…"),
+        QT_TR_NOOP("The same slides, with text that you can edit. This needs Pandoc."));
+    add(u"exportPage"_s, u"page"_s, QT_TR_NOOP("Web page…"), QT_TR_NOOP("One interactive page with all the runs"));
+    m_export->addSeparator();
+    add(u"exportWord"_s, u"word"_s, QT_TR_NOOP("Handout (Word)…"),
+        QT_TR_NOOP("Each question with its answer and evidence, in a document that you can edit. This needs Pandoc."));
+    add(u"exportWorksheet"_s, u"worksheet"_s, QT_TR_NOOP("Worksheet and answer key (PDF)…"),
+        QT_TR_NOOP("Two files for printing"));
+    add(u"exportNotes"_s, u"notes"_s, QT_TR_NOOP("Notes (Markdown)…"),
+        QT_TR_NOOP("A folder of Markdown and figures, for Beamer or for your own template"));
+    add(u"exportFigures"_s, u"figures"_s, QT_TR_NOOP("Folder of figures…"), QT_TR_NOOP("One PNG image for each run"));
+    add(u"exportColumnFigures"_s, u"figures"_s, QT_TR_NOOP("Figures for a printed column…"),
+        QT_TR_NOOP("One PNG image for each run, 85 mm wide"), u"column"_s);
+    m_export->setToolTipsVisible(true);
+}
+
+LectureView::Services LectureMenu::pageServices() const
+{
+    return {.startNew = m_new,
+            .openFile = m_open,
+            .openSupplied = m_openSupplied,
+            .presentSupplied = m_presentSupplied,
+            .save = m_files.saveLectureAction(),
+            .saveAs = m_saveAs,
+            .close = m_close,
+            .exports = m_export,
+            .renderer = slidePages,
+            .figureOf = [](const SavedRun &slide) { return figureContentOf(slide); }};
 }
 
 void LectureMenu::retranslate()
 {
+    const bool isOpen = m_files.lecture().document().isOpen();
     m_actions.retranslate();
     setTitle(tr("L&ecture"));
-    m_export->setTitle(m_files.lecture().isOpen() ? tr("The lecture") : tr("The chapter’s lecture"));
+    m_export->setTitle(isOpen ? tr("The lecture") : tr("The supplied lecture"));
+    m_saveAs->setEnabled(isOpen);
+    m_close->setEnabled(isOpen);
 }
 
-void LectureMenu::openChapter(bool presents)
+void LectureMenu::openSupplied(bool presents)
 {
     if (!m_runner)
         m_runner = std::make_unique<ScratchRunner>(m_workerProgram, [this](const Error &error) { Q_EMIT m_files.failed(error); });
@@ -70,7 +107,7 @@ void LectureMenu::openChapter(bool presents)
         if (!runs)
             return Q_EMIT m_files.failed(runs.error());
         Q_EMIT m_files.hintWanted({});
-        m_files.lecture().closeThen([this, presents, runs = *runs] { Q_EMIT chapterReady(runs, presents); });
+        m_files.lecture().closeThen([this, presents, runs = *runs] { Q_EMIT suppliedReady(runs, presents); });
     };
     m_runner->start([deliver](const QString &folder, WorkerPool &pool, const BackgroundTask::Context &context) {
         return recordChapterLecture(folder, pool, [deliver, context](const Result<QList<SavedRun>> &runs) {
@@ -96,10 +133,10 @@ QString LectureMenu::askForPath(const QString &kind)
 
 void LectureMenu::exportAs(const QString &kind, const QString &preset)
 {
-    const RunList *list = m_files.lecture().list();
-    if (list && list->isEmpty())
+    const LectureDocument &lecture = m_files.lecture().document();
+    if (lecture.isOpen() && lecture.count() == 0)
         return Q_EMIT m_files.hintWanted(tr("The lecture is empty, so there is nothing to export."));
-    const QList<SavedRun> runs = list ? list->runs() : QList<SavedRun>();
+    const QList<SavedRun> runs = lecture.slides();
     const QString path = askForPath(kind);
     if (path.isEmpty())
         return;

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "export/runfile/runfile.h"
+#include "pages/lecture/lectureview.h"
 #include "session/scratchrunner.h"
 #include "widgets/actions.h"
 
@@ -10,23 +10,28 @@ namespace retrylab {
 
 class RunFiles;
 
-/// The Lecture menu: the supplied lecture. It also owns the submenu of a lecture's exports.
+/// The Lecture menu, whose actions the Lecture page shares. It also owns the submenu of a lecture's exports.
 class LectureMenu : public QMenu
 {
     Q_OBJECT
 public:
     LectureMenu(QWidget *window, RunFiles &files, QString workerProgram);
 
-    /// Runs the chapter's scenarios in the background, then emits chapterReady(). It replaces the open lecture.
-    void openChapter(bool presents);
+    /// Runs the supplied lecture's examples in the background, closes the open lecture, and then emits suppliedReady().
+    void openSupplied(bool presents);
     QMenu *exportMenu() const { return m_export; }
+    LectureView::Services pageServices() const;
     void retranslate();
 
 Q_SIGNALS:
-    void chapterReady(const QList<retrylab::SavedRun> &runs, bool presents);
+    void suppliedReady(const QList<retrylab::SavedRun> &slides, bool presents);
+    void newWanted();
+    void fileWanted();
     void addWanted();
 
 private:
+    QAction *addEntry(QMenu &menu, const QString &id, const char *name, const char *tip, const std::function<void()> &act);
+    void addExports();
     void exportAs(const QString &kind, const QString &preset = {});
     QString askForPath(const QString &kind);
 
@@ -34,6 +39,7 @@ private:
     QString m_workerProgram;
     Actions m_actions;
     QMenu *m_export;
+    QAction *m_presentSupplied, *m_openSupplied, *m_new, *m_open, *m_saveAs, *m_close;
     std::unique_ptr<ScratchRunner> m_runner; ///< Created on first use, because it has a thread.
 };
 

@@ -7,11 +7,12 @@
 #include "pages/classroom/classwindow.h"
 #include "pages/course/lessonsview.h"
 #include "pages/lab/labview.h"
-#include "pages/lab/presentation/runlist.h"
+#include "pages/lab/state/labdriver.h"
 #include "session/backgroundtask.h"
 #include "session/failedwork.h"
 #include "support/files/settingsfile.h"
 #include "support/i18n/language.h"
+#include "widgets/style.h"
 #include "window/appearance.h"
 #include "window/blankscreen.h"
 #include "window/files/labfiles.h"
@@ -23,6 +24,7 @@
 #include "window/help/helpmenu.h"
 #include "window/labstatus.h"
 #include "window/lecturemenu.h"
+#include "window/lectureworkflow.h"
 #include "window/lessonsmenu.h"
 #include "window/messagebar.h"
 #include "window/pages.h"
@@ -79,7 +81,6 @@ MainWindow::MainWindow(const QString &workerProgram, QWidget *parent)
 {
     m_controls = new RunControls(
         m_session, *m_messages, [this]() -> LabView & { return view(); }, this);
-    connect(m_controls, &RunControls::presentationWanted, this, [this] { setPresenting(true); });
     // A shortcut, because a combo box with the focus would take these keys for a search.
     m_blank = new QShortcut(this);
     m_blank->setKeys({Qt::Key_Period, Qt::Key_B});
@@ -89,15 +90,14 @@ MainWindow::MainWindow(const QString &workerProgram, QWidget *parent)
     m_files = new LabFiles(this);
     connect(m_files, &LabFiles::chosen, this,
             [this](const QString &path, bool isNew) { isNew ? openGiven(path) : openExisting(path); });
-    connect(m_files, &LabFiles::lectureChosen, this,
-            [this](const QString &path) { m_runFiles->lecture().closeThen([this, path] { m_runFiles->openRuns(path); }); });
-    m_runFiles = new RunFiles(this, [this] {
-        const PageView *page = m_router.pages().current();
-        return page ? page->runs() : QList<Recording>();
+    connect(m_files, &LabFiles::lectureChosen, this, [this](const QString &path) {
+        m_runFiles->load(path, [this](const RunFiles::Contents &file) { m_workflow->open(file); });
     });
+    m_runFiles = new RunFiles(this, m_lecture, [this](bool asPage) { return shownRuns(asPage); });
     m_lectureMenu = new LectureMenu(this, *m_runFiles, workerProgram);
     m_keeper = std::make_unique<WorkKeeper>(this, m_router, m_runFiles->lecture(), *m_messages);
-    connectLecture();
+    m_workflow = std::make_unique<LectureWorkflow>(m_router, *m_runFiles, *m_lectureMenu, *m_messages, workerProgram);
+    connectRunFiles();
     connectKeeper();
     m_router.addTabs();
     m_appearance = new Appearance(this);
@@ -143,57 +143,38 @@ MainWindow::MainWindow(const QString &workerProgram, QWidget *parent)
 
 MainWindow::~MainWindow() = default;
 
-void MainWindow::connectLecture()
+void MainWindow::connectRunFiles()
 {
     connect(&m_runFiles->lecture(), &LectureFile::fileUsed, m_files, &LabFiles::rememberLecture);
-    connect(m_runFiles, &RunFiles::runSaved, m_files, &LabFiles::rememberLecture);
+    connect(m_runFiles, &RunFiles::runFileUsed, m_files, &LabFiles::rememberLecture);
     connect(m_runFiles, &RunFiles::failed, m_messages, &MessageBar::show);
     connect(m_runFiles, &RunFiles::hintWanted, m_messages, &MessageBar::hint);
     connect(m_runFiles, &RunFiles::exportingChanged, m_messages, &MessageBar::setExporting);
-    connect(m_runFiles, &RunFiles::opened, this,
-            [this](const QList<SavedRun> &runs, const QString &path, const QDateTime &modified) {
-                m_messages->clear();
-                showPage(Page::Lab);
-                adoptLecture(view().lecture().open(runs), path, modified);
-            });
-    const auto openLab = [this] {
-        if (m_session.file().isEmpty()) // The app was started with a run file.
-            openLastFile(LabFiles::last());
-    };
-    connect(m_runFiles, &RunFiles::opened, this, openLab);
-    connect(m_runFiles, &RunFiles::failed, this, openLab);
-    connect(m_lectureMenu, &LectureMenu::chapterReady, this, [this](const QList<SavedRun> &runs, bool presents) {
-        showPage(Page::Lab);
-        adoptLecture(view().lecture().open(runs));
-        if (presents)
-            setPresenting(true);
-    });
-    connect(&m_router, &PageRouter::addToLectureWanted, this, &MainWindow::addPageRunToLecture);
-    connect(m_lectureMenu, &LectureMenu::addWanted, this, [this] {
-        if (m_router.isLabShown() && view().subject() == PageSubject::Grid)
-            m_messages->hint(tr("This grid cannot be a lecture step. Add a power-cut run instead: “Compare the levels” opens the "
-                                "grid while you present it."));
-        else if (!(m_router.isLabShown() ? view().lecture().addShownRun() : addPageRunToLecture()))
-            m_messages->hint(m_router.isLabShown() ? tr("Only a finished run can be added to the lecture.")
-                                                   : tr("Finish a run in the Lab, and add it from there."));
-    });
+    connect(m_runFiles, &RunFiles::failed, this, &MainWindow::openLabIfNone);
+    connect(m_workflow.get(), &LectureWorkflow::projectorWanted, this, &MainWindow::setProjecting);
 }
 
-/// Returns false unless the current page shows one finished run, or the picture of a commit.
-bool MainWindow::addPageRunToLecture()
+/// The app may have been started with a run file.
+void MainWindow::openLabIfNone()
 {
+    if (m_session.file().isEmpty())
+        openLastFile(LabFiles::last());
+}
+
+QList<SavedRun> MainWindow::shownRuns(bool asPage) const
+{
+    if (asPage && m_router.isLectureShown())
+        return m_lecture.slides();
     const PageView *page = m_router.pages().current();
-    if (const auto cut = page ? page->commitCut() : std::nullopt) {
-        view().lecture().add({.recording = {}, .commitCut = cut});
-        m_messages->hint(tr("The picture was added to the lecture, which is in the Lab."));
-        return true;
-    }
-    const QList<Recording> runs = page ? page->runs() : QList<Recording>();
-    if (runs.size() != 1 || !endOf(runs.constFirst()).hasEnded())
-        return false;
-    view().lecture().add({runs.constFirst()});
-    m_messages->hint(tr("The run was added to the lecture, which is in the Lab."));
-    return true;
+    QList<SavedRun> runs;
+    for (const Recording &run : page ? page->runs() : QList<Recording>())
+        runs.append({run});
+    return runs;
+}
+
+Presentation &MainWindow::presentation()
+{
+    return m_workflow->presentation();
 }
 
 void MainWindow::connectKeeper()
@@ -207,24 +188,13 @@ void MainWindow::connectKeeper()
         view().setAsks(m_asks->isChecked());
     });
     connect(m_keeper.get(), &WorkKeeper::lectureRestored, this, [this](const UnsavedWork &work) {
-        showPage(Page::Lab);
-        RunList &list = view().lecture().open(work.lecture);
-        adoptLecture(list, work.lecturePath, work.lectureModified);
-        list.markChanged();
+        m_workflow->showLecture({work.lecture, work.lecturePath, work.lectureModified}, false);
     });
 }
 
 void MainWindow::startRecovery(const QStringList &roots)
 {
     m_keeper->start(roots);
-}
-
-void MainWindow::adoptLecture(RunList &list, const QString &path, const QDateTime &modified)
-{
-    m_runFiles->lecture().noteOpened(list, path, modified);
-    list.setExportMenu(m_lectureMenu->exportMenu());
-    disconnect(&list, &RunList::presentWanted, this, nullptr);
-    connect(&list, &RunList::presentWanted, this, [this] { setPresenting(true); });
 }
 
 /// Connects the pages to the menus and the toolbar.
@@ -237,6 +207,9 @@ void MainWindow::connectPages()
         showWhatIfButton();
         if (m_presenting)
             setFocus(); // Keeps the presenter's keys away from the fields until one is clicked.
+        if (m_presenting && m_router.isLectureShown())
+            QMetaObject::invokeMethod(m_workflow.get(), &LectureWorkflow::turnToLecture, Qt::QueuedConnection);
+        updatePresentButton();
         updateStatus();
     });
     connect(&m_router, &PageRouter::labCreated, this, [this](LabView *lab) {
@@ -252,8 +225,6 @@ void MainWindow::connectPages()
         connect(&lab->predictions(), &PredictionController::modeChanged, this, block);
         connect(lab, &LabView::continueWanted, m_controls, &RunControls::goOn);
         connect(lab, &LabView::exitWanted, this, [this] { setPresenting(false); });
-        connect(lab, &LabView::chapterWanted, this, [this] { m_lectureMenu->openChapter(true); });
-        connect(&lab->lecture(), &LectureController::created, this, [this](RunList &list) { adoptLecture(list); });
         lab->setAsks(m_asks->isChecked());
         lab->setAnimated(m_appearance->isAnimated());
         connect(m_appearance, &Appearance::animatedChanged, lab, &LabView::setAnimated);
@@ -276,7 +247,15 @@ void MainWindow::connectPages()
         lessons->setHidesOutcomes(m_lessonsMenu->hidesOutcomes());
         lessons->setOwnLessons(m_lessonsMenu->ownLessons());
     });
+    connect(&m_lecture, &LectureDocument::replaced, this, &MainWindow::updatePresentButton);
     connect(&m_router, &PageRouter::manualWanted, m_helpMenu, &HelpMenu::showPage);
+}
+
+/// It is the primary button of the Lecture page.
+void MainWindow::updatePresentButton()
+{
+    m_presentButton->setProperty(kPrimaryProperty, m_router.isLectureShown() && m_lecture.isOpen());
+    m_presentButton->update();
 }
 
 /// A presentation hides the lab's set-up behind this button.
@@ -371,7 +350,10 @@ void MainWindow::makeMenus()
     menuBar()->addMenu(m_helpMenu);
 
     m_tools = new RunBar;
-    m_router.pages().addTools(m_tools, makeToolButtons({copy->pageAction(), m_present}));
+    QWidget *buttons = makeToolButtons({copy->pageAction(), m_present});
+    m_presentButton = buttons->findChildren<QToolButton *>().constLast();
+    m_presentButton->setObjectName(QStringLiteral("presentButton"));
+    m_router.pages().addTools(m_tools, buttons);
     m_controls->addTo(*m_tools);
     QToolButton *exit = m_tools->addButton(m_present);
     exit->hide();
@@ -441,7 +423,11 @@ void MainWindow::openLastFile(const QString &path)
 
 void MainWindow::openGiven(const QString &path, bool mayMake)
 {
-    m_runFiles->open(path, [this, path, mayMake] { openFile(path, mayMake); });
+    const auto openRuns = [this](const RunFiles::Contents &file) {
+        m_workflow->open(file);
+        openLabIfNone();
+    };
+    m_runFiles->load(path, openRuns, [this, path, mayMake] { openFile(path, mayMake); });
 }
 
 void MainWindow::dragEnterEvent(QDragEnterEvent *event)
@@ -504,8 +490,16 @@ void MainWindow::showSheets()
 
 void MainWindow::setPresenting(bool presenting)
 {
+    if (!presenting || m_presenting || !m_workflow->presentShownSlides())
+        setProjecting(presenting);
+}
+
+void MainWindow::setProjecting(bool presenting)
+{
     if (presenting == m_presenting)
         return;
+    if (!presenting)
+        m_workflow->pausePresentation();
     m_presenting = presenting;
     m_blank->setEnabled(presenting);
     for (ExportDialog *dialog : findChildren<ExportDialog *>(Qt::FindDirectChildrenOnly)) // It would cover the slides.
@@ -533,6 +527,8 @@ void MainWindow::setPresenting(bool presenting)
         setFocus(); // The arrow keys must not change a field.
     m_appearance->setPresenting(presenting);
     setWindowState(presenting ? windowState() | Qt::WindowFullScreen : windowState() & ~Qt::WindowFullScreen);
+    if (!presenting)
+        m_workflow->returnFromPresentation();
 }
 
 // ---- settings ----
@@ -576,11 +572,12 @@ void MainWindow::saveSettings()
 void MainWindow::keyPressEvent(QKeyEvent *event)
 {
     const int key = m_presenting && !event->isAutoRepeat() ? event->key() : 0;
-    const bool isOnTextSlide = key == Qt::Key_Space && m_router.isLabShown() && view().lecture().showsText();
+    const LabDriver *driver = key == Qt::Key_Space && m_router.isLabShown() ? view().playback().driver() : nullptr;
+    const bool isOnTextSlide = driver && driver->plannedRun() && driver->plannedRun()->events.isEmpty();
     if (key == Qt::Key_Right || key == Qt::Key_Down || isOnTextSlide)
         m_controls->turnPage(1);
-    else if (event->key() == Qt::Key_F5 && m_router.isLabShown() && view().lecture().prepareToPresent()) // With Shift.
-        setPresenting(true);
+    else if (event->key() == Qt::Key_F5 && m_router.isLectureShown()) // With Shift.
+        m_router.lecture().start();
     else if (key == Qt::Key_Left || key == Qt::Key_Up)
         m_controls->turnPage(-1);
     else if (key != Qt::Key_Space)

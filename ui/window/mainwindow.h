@@ -1,10 +1,10 @@
 #pragma once
 
+#include "pages/lecture/document/lecturedocument.h"
 #include "session/labsession.h"
 #include "widgets/actions.h"
 #include "window/pagerouter.h"
 
-#include <QDateTime>
 #include <QMainWindow>
 
 #include <memory>
@@ -23,12 +23,13 @@ class Appearance;
 class HelpMenu;
 class LabFiles;
 class LectureMenu;
+class LectureWorkflow;
 class LessonsMenu;
 class MessageBar;
+class Presentation;
 class RunBar;
 class RunControls;
 class RunFiles;
-class RunList;
 class StatusLine;
 class WindowZoom;
 class WorkKeeper;
@@ -59,9 +60,11 @@ public:
     LabSession &session() { return m_session; }
     LabView &view() { return m_router.lab(); }
     RunControls &controls() { return *m_controls; }
+    LectureDocument &lecture() { return m_lecture; }
+    Presentation &presentation();
     Appearance &appearance() { return *m_appearance; }
 
-    /// For an audience: the whole screen, large type, strong contrast, few controls.
+    /// For an audience: the whole screen, large type, strong contrast, few controls. The Lecture page presents its slides.
     void setPresenting(bool presenting);
 
     using Page = PageRouter::Page;
@@ -79,13 +82,15 @@ protected:
 
 private:
     void connectPages();
-    void connectLecture();
-    void adoptLecture(RunList &list, const QString &path = {}, const QDateTime &modified = {});
+    void connectRunFiles();
     void connectKeeper();
-    bool addPageRunToLecture();
+    void setProjecting(bool presenting);
+    QList<SavedRun> shownRuns(bool asPage) const;
+    void openLabIfNone();
     void openExisting(const QString &path);
     void saveSettings();
     void makeMenus();
+    void updatePresentButton();
     void showWhatIfButton();
     void retranslate();
     void refresh();
@@ -95,10 +100,12 @@ private:
     void showSheets();
 
     LabSession m_session;
+    LectureDocument m_lecture;
     MessageBar *m_messages;
     PageRouter m_router;
     Actions m_actions;
     std::unique_ptr<WorkKeeper> m_keeper;
+    std::unique_ptr<LectureWorkflow> m_workflow;
     RunControls *m_controls;
     LabFiles *m_files;
     RunFiles *m_runFiles;
@@ -113,7 +120,7 @@ private:
     QAction *m_labRunPlace, *m_labViewPlace; ///< The lab page's actions go before these separators.
     QList<QAction *> m_labActions;
     RunBar *m_tools;
-    QToolButton *m_whatIf = nullptr;
+    QToolButton *m_presentButton, *m_whatIf = nullptr;
     WindowZoom *m_zoom;
     StatusLine *m_status;
     std::pair<quint64, int> m_toldInRun; ///< The last error: of which run, and after how many events.

@@ -5,6 +5,7 @@
 #include "pages/designs/designsview.h"
 #include "pages/durability/durabilityview.h"
 #include "pages/lab/labview.h"
+#include "pages/lecture/lectureview.h"
 #include "pages/retention/retentionview.h"
 #include "support/platform/datafolder.h"
 #include "window/help/manual.h"
@@ -60,13 +61,14 @@ PageRouter::Tab PageRouter::tabOf(Page page)
     case Page::Retention:
         return {QT_TR_NOOP("Retention"), QT_TR_NOOP("Compare how long records are kept with how long clients may retry"),
                 &PageRouter::makeRetention};
+    case Page::Lecture: return {QT_TR_NOOP("Lecture"), QT_TR_NOOP("Edit, present and export slides"), &PageRouter::makeLecture};
     }
     return {};
 }
 
 void PageRouter::addTabs()
 {
-    for (int index = 0; index <= int(Page::Retention); ++index) {
+    for (int index = 0; index <= int(Page::Lecture); ++index) {
         const auto page = Page(index);
         const Tab tab = tabOf(page);
         m_pageActions << m_actions.add(Qt::CTRL | Qt::Key(Qt::Key_1 + index), tab.name, tab.tip,
@@ -107,6 +109,11 @@ LabView &PageRouter::lab()
 bool PageRouter::isLabShown() const
 {
     return m_pages->current() == m_lab;
+}
+
+bool PageRouter::isLectureShown() const
+{
+    return m_lecture && m_pages->current() == m_lecture;
 }
 
 bool PageRouter::isLessonAsking() const
@@ -171,6 +178,18 @@ PageView *PageRouter::makeLessons()
     connect(&m_lessons->handIn(), &HandInWriter::saved, this, report);
     connect(m_lessons, &LessonsView::manualRequested, this, &PageRouter::manualWanted);
     return m_lessons;
+}
+
+PageView *PageRouter::makeLecture()
+{
+    m_lecture = m_makeLecture();
+    return m_lecture;
+}
+
+LectureView &PageRouter::lecture()
+{
+    m_pages->need(int(Page::Lecture));
+    return *m_lecture;
 }
 
 void PageRouter::showOwnProgram()

@@ -15,6 +15,7 @@ namespace retrylab {
 
 class DesignsView;
 class LabView;
+class LectureView;
 class LessonsView;
 class MessageBar;
 class Pages;
@@ -28,13 +29,15 @@ class PageRouter : public QObject
 {
     Q_OBJECT
 public:
-    enum class Page { Lessons, Lab, Designs, Durability, Retention }; ///< In the order of the tabs.
+    enum class Page { Lessons, Lab, Designs, Durability, Retention, Lecture }; ///< In the order of the tabs.
 
     /// Sets the central widget of `window`. `pace` returns the speed for the runs that the router starts.
     PageRouter(QMainWindow &window, LabSession &session, MessageBar &messages, QString workerProgram, std::function<int()> pace);
 
     /// Adds the tabs, and one action for each to the window.
     void addTabs();
+    /// The Lecture page needs the files and the exports of the window.
+    void setLectureMaker(std::function<LectureView *()> make) { m_makeLecture = std::move(make); }
     Pages &pages() const { return *m_pages; }
     DesignShelf &designs() { return m_designs; }
 
@@ -44,11 +47,13 @@ public:
     /// Each of these creates its page if necessary.
     LabView &lab();
     LessonsView &lessons();
+    LectureView &lecture();
     /// Opens the coding page for a program in any language.
     void showOwnProgram();
     /// Opens the table of guarantees with a recommendation.
     void showDesignAdvice();
     bool isLabShown() const;
+    bool isLectureShown() const;
     /// Whether the lessons page is shown and waits for a prediction.
     bool isLessonAsking() const;
 
@@ -76,6 +81,7 @@ private:
     PageView *makeDurability();
     PageView *makeRetention();
     PageView *makeLessons();
+    PageView *makeLecture();
     void restoreLab();
     void playCounterexample(const Experiment &experiment);
     void lend(const Experiment &experiment, Page from);
@@ -92,6 +98,8 @@ private:
     LabView *m_lab = nullptr;
     LessonsView *m_lessons = nullptr;
     DesignsView *m_designsPage = nullptr;
+    std::function<LectureView *()> m_makeLecture;
+    LectureView *m_lecture = nullptr;
     QByteArray m_labLayout; ///< From the settings, until the lab page is created.
 };
 

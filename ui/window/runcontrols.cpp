@@ -1,6 +1,7 @@
 #include "window/runcontrols.h"
 
 #include "pages/lab/labview.h"
+#include "pages/lab/state/labdriver.h"
 #include "widgets/savednumber.h"
 #include "widgets/style.h"
 #include "widgets/theme.h"
@@ -227,14 +228,9 @@ bool RunControls::eventFilter(QObject *watched, QEvent *event)
             turnPage(watched == m_step ? 1 : -1);
             return true;
         }
-        // A remote control's slide show button sends Esc and F5 in turn.
+        // A remote control's slide show button sends F5, which must not replace the slide's run.
         if (watched == m_run && !m_page && key == QKeySequence(Qt::Key_F5)) {
-            LectureController &lecture = m_lab().lecture();
-            if (lecture.prepareToPresent()) {
-                Q_EMIT presentationWanted();
-                return true;
-            }
-            if (lecture.isPresentingStep())
+            if (const LabDriver *driver = m_lab().playback().driver(); driver && driver->plannedRun() && !m_lab().hasUntriedSettings())
                 return true;
             const Moment &now = m_session.timeline().latest();
             const bool wasEndedByCut = m_showsLiveRun && now.experiment().isTraffic() && now.hasLostPower() &&
@@ -339,7 +335,7 @@ void RunControls::stepBack()
     if (m_page)
         return m_page->step(-1);
     m_messages.clear();
-    m_lab().presenter().stepBack();
+    m_lab().stepRow(-1);
 }
 
 void RunControls::step()
@@ -347,7 +343,7 @@ void RunControls::step()
     if (m_page)
         return m_page->step(1);
     LabView &lab = m_lab();
-    if ((m_isPresenting || lab.lecture().comparison()) && (lab.presenter().stepForward() || lab.lecture().showsText()))
+    if ((m_isPresenting || lab.showsTwoRuns()) && lab.stepRow(1))
         return; // A presenter who has gone back comes forward again by the same key.
     if (shownState() == LabSession::State::Idle) {
         if (!canRun())
@@ -370,10 +366,9 @@ void RunControls::turnPage(int by)
     LabView &lab = m_lab();
     if (m_isPresenting) // After a what-if, the arrow keys must not go on changing its field.
         lab.window()->setFocus();
-    const bool hasMoved = by > 0 ? lab.presenter().next() : lab.presenter().previous();
-    if (hasMoved || by < 0)
+    if (lab.turnPage(by) || by < 0)
         return;
-    if (lab.lecture().isInLecture())
+    if (lab.playback().driver())
         m_messages.hint(tr("End of the lecture. Press Esc to leave the presentation."));
     else if (!lab.playback().hasRun() && !lab.showsTwoRuns())
         step();

@@ -57,10 +57,6 @@ public:
     void restore(const QSettings &settings);
     void save(QSettings &settings) const;
 
-Q_SIGNALS:
-    /// F5 was pressed to return to a lecture.
-    void presentationWanted();
-
 protected:
     bool eventFilter(QObject *watched, QEvent *event) override;
 

@@ -2,7 +2,7 @@
 
 #include "model/design/designfile.h"
 #include "pages/course/lessonsview.h"
-#include "pages/lab/presentation/runlist.h"
+#include "pages/lecture/document/lecturedocument.h"
 #include "session/backgroundtask.h"
 #include "support/files/settingsfile.h"
 #include "support/platform/termination.h"
@@ -39,7 +39,7 @@ WorkKeeper::WorkKeeper(QWidget *window, PageRouter &router, LectureFile &lecture
         m_window->close();
         m_isQuitConfirmed = false;
     });
-    connect(&lecture, &LectureFile::changed, this, [this] {
+    connect(&lecture.document(), &LectureDocument::changed, this, [this] {
         m_hasAskedAboutLecture = false;
         m_copy.noteChange();
     });
@@ -95,8 +95,8 @@ bool WorkKeeper::mayQuit()
 UnsavedWork WorkKeeper::collect() const
 {
     UnsavedWork work;
-    if (const RunList *list = m_lecture.list(); list && list->isChanged()) {
-        work.lecture = list->runs();
+    if (const LectureDocument &lecture = m_lecture.document(); lecture.isChanged()) {
+        work.lecture = lecture.slides();
         work.lecturePath = m_lecture.path();
         work.lectureModified = m_lecture.modified();
     }

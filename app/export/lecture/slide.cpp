@@ -233,6 +233,40 @@ QString markedTitle(const QString &title, const SlideOptions &options)
     return options.isOptional ? SlideText::tr("%1 (optional)").arg(title) : title;
 }
 
+bool isPlainRun(const SavedRun &run)
+{
+    return !run.isText() && !run.options && !run.comparedRun &&
+           (run.scenario + run.name + run.words + run.question + run.answerTitle + run.conclusion).isEmpty();
+}
+
+bool canCompare(const SavedRun &one, const SavedRun &other)
+{
+    return !one.isText() && !other.isText() && one.recording.experiment.isTraffic() == other.recording.experiment.isTraffic();
+}
+
+SavedRun withRunOf(SavedRun slide, const SavedRun &run)
+{
+    const SlideOptions fresh = slideOptions(run),
+                       usual = slideOptions({.recording = slide.recording, .scenario = slide.scenario});
+    SlideOptions options = slideOptions(slide);
+    const auto panelsOf = [](auto &of) { return std::tie(of.showsTimeline, of.showsTables, of.showsStorage); };
+    if (panelsOf(std::as_const(options)) == panelsOf(usual) || fresh.request >= 0)
+        panelsOf(options) = panelsOf(fresh);
+    const bool hasOwnQuestion = options.question != usual.question || !slide.question.isEmpty();
+    if (!hasOwnQuestion || !canAsk(options.question, run.recording.experiment)) {
+        options.question = fresh.question;
+        slide.question.clear();
+    }
+    options.request = fresh.request;
+    options.runsLive = options.runsLive && fresh.request < 0 && (scenarioOf(run) || canRunLive(run.recording));
+    if (run.comparedRun || !canCompare(slide, run))
+        slide.comparedRun = run.comparedRun;
+    slide.recording = run.recording;
+    slide.scenario = run.scenario;
+    slide.options = options;
+    return slide;
+}
+
 bool hasTitleSlide(const QList<SavedRun> &runs)
 {
     return !runs.isEmpty() && runs.constFirst().isText() && !runs.constFirst().commitCut;

@@ -41,6 +41,12 @@ bool showsTables(const SlideOptions &options, const Experiment &experiment);
 QStringList stepSettings(const SavedRun &run);
 /// The title with a note if the step is optional.
 QString markedTitle(const QString &title, const SlideOptions &options);
+/// Whether it is only a recording, without the texts or options of a slide.
+bool isPlainRun(const SavedRun &run);
+/// Traffic can only be compared with other traffic.
+bool canCompare(const SavedRun &one, const SavedRun &other);
+/// The slide with the recording of `run`. It keeps the author's texts, the options that still apply, and its other run.
+SavedRun withRunOf(SavedRun slide, const SavedRun &run);
 bool hasTitleSlide(const QList<SavedRun> &runs);
 /// The name of the opening text slide, or else a default.
 QString lectureTitle(const QList<SavedRun> &runs);

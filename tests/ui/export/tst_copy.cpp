@@ -8,7 +8,6 @@
 #include "export/shownpart.h"
 #include "export/textprobe.h"
 #include "model/experiment/clientmode.h"
-#include "pages/lab/presentation/runlist.h"
 #include "pages/lab/presentation/sidebyside.h"
 #include "support/i18n/language.h"
 #include "ui/export/pairwords.h"
@@ -42,7 +41,7 @@ class TestCopy : public QObject, private WindowTest
     static QImage imageOfPart(QWidget &part) { return clipboardImage(figureOfPart(part)); }
     static QImage imageOfPage(const QWidget &window) { return clipboardImage(figureOfPage(window)); }
     TimelineView &diagram() const { return *m_window->view().findChild<TimelineView *>(); }
-    LectureController &lecture() const { return m_window->view().lecture(); }
+    SideBySide *comparison() const { return m_window->view().comparisons().view(); }
 
     void runWith(QStringView design, ClientMode mode = ClientMode::Continuous, int clients = 0)
     {
@@ -111,16 +110,18 @@ class TestCopy : public QObject, private WindowTest
     void reopenLecture()
     {
         const QString path = m_folder->filePath("lecture.retrylab");
-        QVERIFY(saveRuns({find<RunList>()->runs().constLast(), SavedRun()}, path));
-        find<RunList>()->clear();
+        QVERIFY(saveRuns({lecture().slides().constLast(), SavedRun()}, path));
+        lecture().close();
         m_window->openGiven(path);
-        QTRY_COMPARE(find<RunList>()->count(), 2);
+        QTRY_COMPARE(lecture().count(), 2);
     }
 
     /// The kept view comes after the result, and before the next step.
     void present(const std::function<bool()> &isKeptViewShown)
     {
+        click<QToolButton>("changeSlideRun");
         QVERIFY(isKeptViewShown());
+        click<QPushButton>("keepSlideRun");
         m_window->setPresenting(true);
         QVERIFY(m_window->view().playback().hasUnrevealed());
         for (int i = 0; i < 40 && m_window->view().playback().hasUnrevealed(); ++i) {
@@ -131,9 +132,9 @@ class TestCopy : public QObject, private WindowTest
         QVERIFY(isKeptViewShown());
         QVERIFY(!imageOfPage(*m_window).isNull());
         QTest::keyClick(m_window.get(), Qt::Key_PageDown);
-        QVERIFY(lecture().showsText() && imageOfPage(*m_window).isNull());
+        QVERIFY(find<QLabel>("textSlideTitle")->isVisible() && imageOfPage(*m_window).isNull());
         QTest::keyClick(m_window.get(), Qt::Key_PageUp);
-        QVERIFY(!lecture().showsText() && isKeptViewShown());
+        QVERIFY(!find<QLabel>("textSlideTitle")->isVisible() && isKeptViewShown());
         m_window->setPresenting(false);
     }
 
@@ -306,7 +307,7 @@ private Q_SLOTS:
         for (const auto page : {MainWindow::Page::Durability, MainWindow::Page::Retention}) {
             m_window->showPage(page);
             const PageView *shown = find<Pages>()->current();
-            QTRY_VERIFY((shown->commitCut() || !shown->runs().isEmpty()) && shown->startAction() != PageView::StartAction::Stop);
+            QTRY_VERIFY(shown->asSlide() && shown->startAction() != PageView::StartAction::Stop);
             QVERIFY(copiedWords(QString("page-%1").arg(int(page))).size() > 10);
             if (page == MainWindow::Page::Durability)
                 QCOMPARE(PrintedFigure(*figureOfPage(*m_window)).problem({"DELETE with synchronous=FULL", "delete the journal"}),
@@ -359,7 +360,7 @@ private Q_SLOTS:
         QCOMPARE(problem("storage", settings), "");
         showLabTab(TraceColumn::Trace);
         click<QToolButton>("comparePrevious");
-        QVERIFY(lecture().comparison());
+        QVERIFY(comparison());
         QCOMPARE(problem("pair", settings), "");
     }
 
@@ -382,24 +383,26 @@ private Q_SLOTS:
     {
         m_window->showPage(MainWindow::Page::Durability);
         PageView *page = find<Pages>()->current();
-        QTRY_VERIFY(page->commitCut());
+        QTRY_VERIFY(page->asSlide());
         page->step(-2); // The journal still exists.
         click<QToolButton>("addCommit");
         QVERIFY(page->isVisible());
-        QCOMPARE(find<RunList>()->count(), 1);
-        QVERIFY(find<RunList>()->current()->commitCut == (CommitCut{.after = CommitAction::SyncDatabase}));
-        m_window->showPage(MainWindow::Page::Lab);
+        QCOMPARE(lecture().count(), 1);
+        QVERIFY(lecture().current()->commitCut == (CommitCut{.after = CommitAction::SyncDatabase}));
+        showLecturePage();
+        QTRY_VERIFY(find<Pages>()->current()->figureContent().commit.analysis);
+        const int saved = find<Pages>()->current()->figureContent().commit.cut;
+        m_window->setPresenting(true);
         const auto *tiles = m_window->view().findChild<PageTilesView *>();
-        QTRY_VERIFY(tiles->isVisible() && tiles->shown().analysis);
-        const int saved = tiles->shown().cut;
         auto *steps = m_window->view().findChild<CommitStepList *>();
-        for (const bool isPresenting : {true, false}) {
-            m_window->setPresenting(isPresenting);
-            QTRY_VERIFY(steps->isVisible());
-            QCOMPARE(tiles->shown().cut, saved);
-            QTest::mouseClick(steps, Qt::LeftButton, {}, steps->pointCentre(0));
-            QCOMPARE(tiles->shown().cut, isPresenting ? 0 : saved);
-        }
+        QTRY_VERIFY(tiles->isVisible() && tiles->shown().analysis && steps->isVisible());
+        QCOMPARE(tiles->shown().cut, saved);
+        QTest::mouseClick(steps, Qt::LeftButton, {}, steps->pointCentre(0));
+        QCOMPARE(tiles->shown().cut, 0);
+        m_window->setPresenting(false); // The presenter's cut is not part of the slide.
+        m_window->setPresenting(true);
+        QCOMPARE(tiles->shown().cut, saved);
+        m_window->setPresenting(false);
         const QString text = copiedWords("inside-commit").join(u' ');
         QVERIFY2(text.contains("lab.sqlite-journal") && text.contains("restores the old pages"), qPrintable(text));
     }
@@ -436,7 +439,7 @@ private Q_SLOTS:
 
         click<QToolButton>("addRun");
         reopenLecture();
-        QCOMPARE(figureContentOf(*find<RunList>()->current()).request, 1);
+        QCOMPARE(figureContentOf(*lecture().current()).request, 1);
         present([this] { return diagram().openedRequest() == 1; });
     }
 
@@ -449,7 +452,7 @@ private Q_SLOTS:
         settle();
         click<QToolButton>("comparePrevious");
 
-        QWidget &second = *lecture().comparison()->findChildren<TimelineView *>().constLast();
+        QWidget &second = *comparison()->findChildren<TimelineView *>().constLast();
         for (const std::optional<Figure> &figure : {figureOfPage(*m_window), figureOfPart(second)}) {
             QVERIFY(figure);
             const PairWords words(*figure);
@@ -463,34 +466,17 @@ private Q_SLOTS:
     void keepsTheComparison()
     {
         runWith(u"effect-first");
-        click<QToolButton>("addRun");
-        click<QPushButton>("sideBySideWanted");
-        QVERIFY(!lecture().comparison()); // Not with itself.
+        QVERIFY(!find<QToolButton>("comparePrevious")->isVisible()); // Not with itself.
         runWith(u"one-commit");
+        click<QToolButton>("comparePrevious");
         click<QToolButton>("addRun");
-        click<QPushButton>("sideBySideWanted");
-        trigger("addToLecture");
-        QCOMPARE(find<RunList>()->count(), 3);
+        QCOMPARE(lecture().count(), 1);
         reopenLecture();
-        const FigureContent content = figureContentOf(*find<RunList>()->current());
+        const FigureContent content = figureContentOf(*lecture().current());
         QVERIFY(content.showsComparison());
         QCOMPARE(content.clock->run(0).experiment().design.id, "effect-first");
         QCOMPARE(content.clock->run(1).experiment().design.id, "one-commit");
-
-        // The list keeps its place and the focus beside a run, a text slide and a comparison.
-        auto *list = find<QListWidget>("runs");
-        click<QPushButton>("endSideBySide");
-        const auto top = [&] {
-            QCoreApplication::processEvents();
-            return list->mapTo(m_window.get(), QPoint()).y();
-        };
-        const int besideRun = top();
-        for (const Qt::Key key : {Qt::Key_Down, Qt::Key_Up}) {
-            QTest::keyClick(list, key);
-            QCOMPARE(top(), besideRun);
-            QVERIFY(list->isVisible() && list->hasFocus());
-        }
-        present([this] { return lecture().comparison() != nullptr; });
+        present([this] { return comparison() != nullptr; });
     }
 };
 

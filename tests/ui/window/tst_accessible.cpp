@@ -108,14 +108,18 @@ private Q_SLOTS:
         settle();
         const Timeline &live = m_window->session().timeline();
         const SavedRun run{{live.experiment(), file(), live.events()}};
-        m_window->view().lecture().open({run, run});
+        openSavedRuns({run, run});
         QStringList faults;
         m_window->activateWindow();
         QVERIFY(QTest::qWaitForWindowActive(m_window.get()));
         walk(faults);
-        find<QListWidget>("runs")->selectAll();
-        find<QPushButton>("sideBySideWanted")->click();
+        compareSavedRuns();
         QCoreApplication::processEvents(); // Lays out what has come.
+        walk(faults);
+        showLecturePage();
+        walk(faults);
+        lecture().open({run, run});
+        QCoreApplication::processEvents();
         walk(faults);
         QVERIFY2(faults.isEmpty(), qPrintable('\n' + faults.join('\n')));
     }

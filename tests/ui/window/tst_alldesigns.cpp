@@ -145,8 +145,7 @@ private Q_SLOTS:
 
     SLOW void theSuppliedLectureShowsItOnOneScreen()
     {
-        m_window->view().lecture().open({{.recording = {}, .scenario = "guarantees"}});
-        m_window->setPresenting(true);
+        presentSlides({{.recording = {}, .scenario = "guarantees"}});
         m_window->showNormal(); // The offscreen screen is smaller than any projector.
         m_window->resize(1024, 768);
         QVERIFY(QTest::qWaitForWindowActive(m_window.get()));

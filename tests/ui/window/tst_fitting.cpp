@@ -1,5 +1,4 @@
 #include "model/history/timeline.h"
-#include "pages/lab/presentation/runlist.h"
 #include "ui/window/pagestest.h"
 #include "views/steps/stepeditor.h"
 #include "widgets/elidedlabel.h"
@@ -231,18 +230,25 @@ class TestFitting : public QObject, private PagesTest
     void sideBySide()
     {
         const Timeline &live = m_window->session().timeline();
-        SavedRun other{{live.experiment(), file(), live.events().first(live.events().size() / 2)},
-                       QStringLiteral("Words for the class")};
-        m_window->view().lecture().open({{{live.experiment(), file(), live.events()}}, other});
-        auto *runs = find<QListWidget>("runs");
-        runs->selectAll();
-        for (const auto *button : find<RunList>()->findChildren<QPushButton *>())
-            QVERIFY2(button->width() >= button->sizeHint().width(), qPrintable(button->text()));
-        click<QPushButton>("sideBySideWanted");
+        const SavedRun run{{live.experiment(), file(), live.events()}};
+        openSavedRuns({run, {{live.experiment(), file(), live.events().first(live.events().size() / 2)}}});
+        look("saved runs");
+        compareSavedRuns();
         look("side by side");
         QVERIFY(!find<QAbstractScrollArea>("jobs")->isVisible());
         click<QPushButton>("endSideBySide");
-        m_window->view().showLive();
+        click<QToolButton>("closeRuns");
+
+        lecture().close();
+        showLecturePage();
+        look("no lecture");
+        lecture().open({run, SavedRun()});
+        look("lecture");
+        click<QToolButton>("changeSlideRun");
+        look("a slide's run");
+        click<QPushButton>("keepSlideRun");
+        lecture().close();
+        m_window->showPage(MainWindow::Page::Lab);
     }
 
 private Q_SLOTS:

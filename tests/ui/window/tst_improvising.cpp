@@ -1,6 +1,5 @@
 #include "export/runfile/guaranteestore.h"
 #include "pages/lab/presentation/answerrow.h"
-#include "pages/lab/presentation/runlist.h"
 #include "support/tools.h"
 #include "ui/window/presentingtest.h"
 #include "views/durability/pagetilesview.h"
@@ -63,7 +62,7 @@ private Q_SLOTS:
         };
         QVERIFY(!isStored());
         find<QAction>("editChapter")->trigger();
-        QVERIFY(QTest::qWaitFor([&] { return find<RunList>() != nullptr; }, waitLimitMs()));
+        QVERIFY(QTest::qWaitFor([&] { return lecture().isOpen(); }, waitLimitMs()));
         QTimer poll; // Reading the files at each turn of the event loop would starve the search.
         bool isDone = false;
         poll.callOnTimeout([&] { isDone = isStored(); });
@@ -170,7 +169,8 @@ private Q_SLOTS:
         jumpTo("power-cut-full");
         key(Qt::Key_Escape);
         QTRY_VERIFY(!m_window->isFullScreen());
-        click<QToolButton>("closeRuns");
+        trigger("closeLecture");
+        m_window->showPage(MainWindow::Page::Lab);
         QTRY_VERIFY(m_window->session().state() == LabSession::State::Idle && now().clients().isEmpty());
         m_window->view().setAsks(false);
         press("run");

@@ -1,5 +1,4 @@
 #include "export/runfile/runfile.h"
-#include "pages/lab/presentation/runlist.h"
 #include "ui/window/showntrace.h"
 #include "ui/window/windowtest.h"
 #include "views/explanation/headlinebar.h"
@@ -101,7 +100,7 @@ private Q_SLOTS:
         click<QToolButton>("closeRuns");
         QCOMPARE(m_window->view().experiment().design.id, "one-commit");
         QCOMPARE(now().experiment().design.id, "one-commit");
-        QVERIFY(!find<RunList>()->isVisible());
+        QVERIFY(!find<SavedRunBar>()->isVisible() && !lecture().isOpen());
     }
 
     SLOW void linedUpForAClass()
@@ -112,24 +111,26 @@ private Q_SLOTS:
         const QString twice = headline(), path = m_folder->filePath("lecture.retrylab");
         throughDialog(path, [this] { key(Qt::Key_S, Qt::ControlModifier); });
         drop(path);
-        QTRY_VERIFY(find<QListWidget>("runs"));
+        QTRY_VERIFY(find<SavedRunBar>());
+        click<QToolButton>("editAsLecture");
+        m_window->showPage(MainWindow::Page::Lab);
         run(0);
         const QString once = headline();
         click<QToolButton>("addRun");
-        auto *list = find<QListWidget>("runs");
+        showLecturePage();
+        auto *list = find<QListWidget>("slides");
         QCOMPARE(list->count(), 2);
         // The second comes first, with a word.
         QVERIFY(list->model()->moveRow({}, 1, {}, 0));
-        QTest::mouseClick(list->viewport(), Qt::LeftButton, {}, list->visualItemRect(list->item(0)).center());
-        QCOMPARE(headline(), once);
-        QTest::keyClicks(find<QPlainTextEdit>("wordsForClass"), "Dead before anything was done");
-        throughDialog(m_folder->filePath("both.retrylab"), [this] { click<QPushButton>("saveRuns"); });
+        QTRY_COMPARE(lecture().currentRow(), 0);
+        QTest::keyClicks(find<QPlainTextEdit>("slideCaption"), "Dead before anything was done");
+        throughDialog(m_folder->filePath("both.retrylab"), [this] { trigger("saveLectureAs"); });
         const auto both = loadRuns(m_folder->filePath("both.retrylab"));
         QCOMPARE(both->size(), 2);
         QCOMPARE(both->constFirst().words, "Dead before anything was done");
         QCOMPARE(both->constFirst().recording.experiment.fault.place.step(), 0);
 
-        click<QToolButton>("closeRuns"); // All is saved: nothing is asked.
+        trigger("closeLecture"); // All is saved: nothing is asked.
         drop(m_folder->filePath("both.retrylab"));
         QTRY_COMPARE(list->count(), 2);
         key(Qt::Key_F11);
@@ -171,19 +172,17 @@ private Q_SLOTS:
         run(2);
         const QString path = m_folder->filePath("run.retrylab");
         throughDialog(path, [this] { key(Qt::Key_S, Qt::ControlModifier); });
-        for (int files = 1; files <= 3; ++files) {
-            drop(path);
-            QTRY_VERIFY(find<QListWidget>("runs") && find<QListWidget>("runs")->count() == files);
-        }
-        const auto *list = find<QListWidget>("runs");
-        const QString name = list->item(0)->text();
+        const SavedRun run = loadRuns(path)->constFirst();
+        openSavedRuns({run, run, run});
+        const auto *list = find<QComboBox>("savedRuns");
+        const QString name = list->itemText(0);
         for (const char *language : {"en", "ko", "en"}) {
             Language::use(QString::fromLatin1(language));
             QCoreApplication::processEvents();
-            QCOMPARE(list->item(1)->text(), list->item(0)->text() + " (2)");
-            QCOMPARE(list->item(2)->text(), list->item(0)->text() + " (3)");
+            QCOMPARE(list->itemText(1), "2" + list->itemText(0).mid(1));
+            QCOMPARE(list->itemText(0) == name, qstrcmp(language, "en") == 0);
+            QCOMPARE(list->currentIndex(), 0);
         }
-        QCOMPARE(list->item(0)->text(), name);
     }
 
     /// As a live run does, where questions are wanted.
@@ -196,7 +195,7 @@ private Q_SLOTS:
         throughDialog(path, [this] { key(Qt::Key_S, Qt::ControlModifier); });
         m_window->view().setAsks(true);
         drop(path);
-        QTRY_VERIFY(find<QListWidget>("runs"));
+        QTRY_VERIFY(find<SavedRunBar>());
         key(Qt::Key_F11);
         const auto tellToQuestion = [this] {
             for (int i = 0; i < 30 && !find<HeadlineBar>()->isAsking(); ++i)
@@ -273,10 +272,12 @@ private Q_SLOTS:
         const QString path = m_folder->filePath("one.retrylab");
         throughDialog(path, [this] { key(Qt::Key_S, Qt::ControlModifier); });
         drop(path);
-        QTRY_VERIFY(find<QListWidget>("runs") && find<QListWidget>("runs")->count() == 1);
-        auto *list = find<QListWidget>("runs");
-        drop(path); // A second file joins the first.
-        QTRY_COMPARE(list->count(), 2);
+        QTRY_VERIFY(find<SavedRunBar>());
+        click<QToolButton>("addRun");
+        click<QToolButton>("addRun");
+        showLecturePage();
+        auto *list = find<QListWidget>("slides");
+        QCOMPARE(list->count(), 2);
         list->setFocus();
         QTest::keyClick(list, Qt::Key_Up, Qt::AltModifier);
         QCOMPARE(list->currentRow(), 0);
@@ -286,7 +287,7 @@ private Q_SLOTS:
         Language::use("ko");
         QCoreApplication::processEvents();
         QTimer::singleShot(0, this, [this] { answer("저장 안 함"); });
-        click<QToolButton>("closeRuns");
+        trigger("closeLecture");
         Language::use("en");
         QCOMPARE(list->count(), 0);
         drop(m_folder->filePath("missing.retrylab"));

@@ -1,9 +1,10 @@
 #include "export/lecture/scenario.h"
 #include "export/lecture/slide.h"
 #include "narration/keymoments.h"
-#include "pages/lab/presentation/runlist.h"
+#include "pages/lab/presentation/captionbar.h"
 #include "pages/lab/presentation/sidebyside.h"
 #include "pages/lab/tablecolumn.h"
+#include "pages/lecture/presenting/presentation.h"
 #include "ui/window/presentingtest.h"
 #include "views/durability/layersview.h"
 #include "views/durability/levelgridview.h"
@@ -135,7 +136,7 @@ private Q_SLOTS:
     {
         openForClass();
         find<QAction>("editChapter")->trigger();
-        QTRY_VERIFY(find<RunList>());
+        QTRY_VERIFY(lecture().isOpen());
         key(Qt::Key_F5);
         QTRY_VERIFY(m_window->isFullScreen());
         jumpTo("after-commit");
@@ -164,7 +165,7 @@ private Q_SLOTS:
 
         key(Qt::Key_Escape);
         QTRY_VERIFY(!m_window->isFullScreen());
-        click<QPushButton>("presentLecture");
+        click<QToolButton>("presentButton");
         QTRY_COMPARE(place(), placeOf(6));
         QVERIFY(!find<QAction>("showStorage")->isChecked());
 
@@ -184,7 +185,7 @@ private Q_SLOTS:
         presentChapter();
         const auto hasStarted = [this] { return m_window->session().pendingStarts() == 0 && isAsking(); };
         for (const int row : {5, 4, 5})
-            find<RunList>()->start(row);
+            m_window->presentation().jumpTo(row);
         QTRY_VERIFY(hasStarted());
         QCOMPARE(place(), placeOf(6));
 
@@ -192,7 +193,7 @@ private Q_SLOTS:
             if (finishesEarlierRun)
                 QVERIFY(pressThroughRun({}) > 0);
             const QSignalSpy starts(&m_window->session(), &LabSession::timelineReset);
-            find<RunList>()->start(5);
+            m_window->presentation().jumpTo(5);
             m_window->view().settings().edit([](Experiment &e) { e.file.synchronous = Synchronous::Off; });
             m_window->view().presenter().next();
             QTRY_VERIFY(hasStarted());
@@ -202,7 +203,7 @@ private Q_SLOTS:
         }
 
         for (const bool isStepReady : {false, true}) {
-            find<RunList>()->start(5);
+            m_window->presentation().jumpTo(5);
             if (isStepReady)
                 QTRY_VERIFY(hasStarted());
             const Synchronous planned = m_window->view().experiment().file.synchronous;
@@ -250,32 +251,26 @@ private Q_SLOTS:
         settle();
         m_window->view().setAsks(true);
         click<QToolButton>("addRun");
-        QTest::keyClicks(find<QLineEdit>("slideName"), "Two commits");
+        showLecturePage();
+        QTest::keyClicks(find<QPlainTextEdit>("slideName"), "Two commits");
         auto *conclusion = find<QPlainTextEdit>("conclusion");
         QTest::keyClicks(conclusion, "Two");
         QTest::keyClick(conclusion, Qt::Key_Return);
         QTest::keyClicks(conclusion, "jobs");
-        QCOMPARE(caption(), "Two jobs");
         QVERIFY(!find<QLabel>("textTooLong")->isVisible());
-        find<QPlainTextEdit>("wordsForClass")->insertPlainText(QString(1001, 'x'));
+        find<QPlainTextEdit>("slideCaption")->insertPlainText(QString(1001, 'x'));
         QVERIFY(find<QLabel>("textTooLong")->isVisible());
-        find<QPlainTextEdit>("wordsForClass")->clear();
+        find<QPlainTextEdit>("slideCaption")->clear();
 
-        click<QPushButton>("slideOptions");
-        auto *dialog = qobject_cast<QDialog *>(find<QLineEdit>("slideWording")->window());
-        QCOMPARE(label("slideChoices"), "0  ·  1  ·  2 or more ✓");
-        QTest::keyClicks(find<QLineEdit>("slideWording"), "How many reports?");
-        find<QComboBox>("slideAskedAt")->setCurrentIndex(1);
-        for (const char *box : {"slideTables", "slideStorage", "slideLive"})
-            find<QCheckBox>(box)->click();
-        dialog->accept();
-        m_window->activateWindow();
-        QVERIFY(QTest::qWaitForWindowActive(m_window.get()));
+        QTest::keyClicks(find<QPlainTextEdit>("slideWording"), "How many reports?");
+        chooseIn("slideAskedAt", "Just before the crash");
+        chooseIn("slidePicture", "Trace and storage layers");
+        find<QCheckBox>("slideLive")->click();
         find<QAction>("addTitleSlide")->trigger();
-        QTest::keyClicks(find<QLineEdit>("slideName"), "Week 7");
+        QTest::keyClicks(find<QPlainTextEdit>("slideName"), "Week 7");
         savePicture("own-editor");
 
-        click<QPushButton>("presentLecture");
+        click<QToolButton>("presentButton");
         QTRY_COMPARE(textSlide(), "Week 7");
         key(Qt::Key_PageDown);
         QTRY_VERIFY(m_window->session().state() == LabSession::State::Paused && now().eventCount() == 1);
@@ -304,15 +299,16 @@ private Q_SLOTS:
         }
         const int events = now().eventCount();
         click<QToolButton>("addRun");
+        showLecturePage();
         auto *conclusion = find<QPlainTextEdit>("conclusion");
         QTest::keyClicks(conclusion, "Replayed");
-        click<QPushButton>("presentLecture");
+        click<QToolButton>("presentButton");
         QTRY_VERIFY(m_window->isFullScreen() && find<TimelineView>()->position() == 1);
 
         key(Qt::Key_Escape);
-        QTRY_VERIFY(find<QPushButton>("showConclusion")->isVisible());
+        QTRY_VERIFY(find<QToolButton>("showConclusion")->isVisible());
         QVERIFY(!conclusion->isVisible());
-        click<QPushButton>("showConclusion");
+        click<QToolButton>("showConclusion");
         QVERIFY(conclusion->isVisible());
         key(Qt::Key_F5);
         QTRY_VERIFY(m_window->isFullScreen());
@@ -335,7 +331,9 @@ private Q_SLOTS:
                 jumpTo("payload-conflict");
                 key(Qt::Key_PageUp);
             }
-            for (int presses = 0; presses < 20 && !m_window->view().lecture().isAtStart(); ++presses)
+            for (int presses = 0;
+                 presses < 20 && m_window->view().playback().position() > 1 && m_window->session().pendingStarts() == 0;
+                 ++presses)
                 key(Qt::Key_PageUp);
             QCOMPARE(place(), placeOf(3));
             QTRY_VERIFY(isAsking() && find<QPushButton>("predict0")->isVisible());
@@ -351,14 +349,12 @@ private Q_SLOTS:
         const QString path = m_folder->filePath("lecture.retrylab");
         QVERIFY(saveRuns({step}, path));
         m_window->openGiven(path);
-        QTRY_VERIFY(find<RunList>());
-        QTRY_COMPARE(caption(), "How many?");
-        QCOMPARE(headline(), "What will happen?");
+        QTRY_VERIFY(lecture().isOpen());
+        QCOMPARE(find<SegmentedControl>("slideSide")->current(), 0);
         QVERIFY(!find<QPlainTextEdit>("conclusion")->isVisible());
         savePicture("opened-lecture");
-        const auto *list = find<QListWidget>("runs");
-        QTest::mouseClick(list->viewport(), Qt::LeftButton, {}, list->visualItemRect(list->item(0)).center());
-        QCOMPARE(caption(), "Two jobs");
+        clickSegment("slideSide", 1);
+        QVERIFY(find<QPlainTextEdit>("conclusion")->isVisible());
     }
 
     void theStorageLayersDoNotReturnToTheCut()
@@ -371,8 +367,8 @@ private Q_SLOTS:
         QVERIFY(saveRuns({{.recording = {cut, {}, LabTest().run(cut).events()}, .options = SlideOptions{.showsStorage = true}}},
                          path));
         m_window->openGiven(path);
-        QTRY_VERIFY(find<RunList>());
-        click<QPushButton>("presentLecture");
+        QTRY_VERIFY(lecture().isOpen());
+        click<QToolButton>("presentButton");
         const PlaybackModel &playback = m_window->view().playback();
         QTRY_VERIFY(m_window->isFullScreen() && playback.hasUnrevealed());
         const auto isWiped = [this] { return find<LayersView>()->layers().layers[StorageLayers::Memory].isWiped; };
@@ -390,8 +386,7 @@ private Q_SLOTS:
         openForClass();
         Experiment several = LabTest::experiment(u"effect-first", "before-insert-record");
         several.clients = 3;
-        m_window->view().lecture().open({{.recording = {several, {}, LabTest().run(several).events()}, .words = "a"}});
-        key(Qt::Key_F11);
+        presentSlides({{.recording = {several, {}, LabTest().run(several).events()}, .words = "a"}});
         m_window->activateWindow();
         QVERIFY(QTest::qWaitForWindowActive(m_window.get()));
         QTRY_VERIFY(isAsking());
@@ -424,9 +419,9 @@ private Q_SLOTS:
         const QString path = m_folder->filePath("lecture.retrylab");
         QVERIFY(moments.size() == 2 && saveRuns({{.recording = run}}, path));
         m_window->openGiven(path);
-        QTRY_VERIFY(find<RunList>());
+        QTRY_VERIFY(find<SavedRunBar>());
         click<QToolButton>("editAsLecture");
-        click<QPushButton>("presentLecture");
+        click<QToolButton>("presentButton");
         const PlaybackModel &playback = m_window->view().playback();
         QTRY_VERIFY(m_window->isFullScreen() && playback.hasUnrevealed());
         QSet<qsizetype> shown;
@@ -446,7 +441,7 @@ private Q_SLOTS:
         openForClass();
         presentChapter();
         const auto *bar = find<QWidget>("messageBar");
-        find<RunList>()->start(find<RunList>()->count() - 1);
+        m_window->presentation().jumpTo(lecture().count() - 1);
         key(Qt::Key_PageDown);
         QVERIFY(bar->isVisible());
         auto *timer = bar->findChild<QTimer *>(QString(), Qt::FindDirectChildrenOnly);
@@ -609,7 +604,7 @@ private Q_SLOTS:
         QVERIFY(isKept());
         key(Qt::Key_Escape);
         QVERIFY(isKept());
-        click<QToolButton>("closeRuns");
+        trigger("closeLecture");
         QVERIFY(isKept());
         pickDesign("record-first"); // The user's own choice is still followed.
         QVERIFY(!isKept());
@@ -622,7 +617,7 @@ private Q_SLOTS:
         click<QToolButton>("addRun");
         find<QAction>("presentChapter")->trigger();
         answer("Cancel");
-        QCOMPARE(find<RunList>()->count(), 1);
+        QCOMPARE(lecture().count(), 1);
         QVERIFY(!m_window->isFullScreen());
     }
 
@@ -641,23 +636,23 @@ private Q_SLOTS:
         Language::use(language);
         openForClass(size);
         find<QAction>("editChapter")->trigger();
-        QTRY_VERIFY(find<RunList>());
-        auto *list = find<QListWidget>("runs");
+        QTRY_VERIFY(lecture().isOpen());
+        auto *list = find<QListWidget>("slides");
         for (int row = list->count() - 1; row >= 0; --row) {
             list->setCurrentRow(row);
             finishLayout();
-            for (const char *name : {"wordsForClass", "conclusion"}) {
+            for (const char *name : {"slideCaption", "conclusion"}) {
                 const auto *field = find<QPlainTextEdit>(name);
-                QTRY_VERIFY2(field->verticalScrollBar()->maximum() == 0 || !textSlide().isEmpty(),
+                QTRY_VERIFY2(field->verticalScrollBar()->maximum() == 0 || lecture().current()->isText(),
                              qPrintable(field->toPlainText()));
             }
         }
-        QVERIFY(!find<RunList>()->isChanged());
+        QVERIFY(!lecture().isChanged());
         list->setCurrentRow(3);
         savePicture("list-" + language);
-        click<QPushButton>("presentLecture");
+        click<QToolButton>("presentButton");
         QTRY_VERIFY(findScenario(u"payload-conflict")->isSetUpIn(now().experiment()) && isAsking());
-        QCOMPARE(find<RunList>()->currentRow(), 3);
+        QCOMPARE(place(), CaptionBar::tr("%1 of %2").arg(4).arg(lecture().count()));
     }
 
     void aLongPathDoesNotShortenTheStatus()
@@ -679,7 +674,7 @@ private Q_SLOTS:
         runScenario("retry");
         QVERIFY(!find<QToolButton>("comparePrevious")->isVisible());
         click<QToolButton>("addRun");
-        QVERIFY(!find<QToolButton>("addRun")->isEnabled());
+        QCOMPARE(lecture().count(), 1);
         runScenario("effect-only");
         click<QToolButton>("comparePrevious");
         QVERIFY(find<SideBySide>()->isVisible());
@@ -692,8 +687,8 @@ private Q_SLOTS:
         settle();
         click<QToolButton>("addRun");
         QVERIFY(!m_window->view().settings().isBorrowed());
+        showLecturePage();
         QTest::keyClicks(find<QPlainTextEdit>("conclusion"), "<b>Mine</b>");
-        QCOMPARE(caption(), "<b>Mine</b>");
 
         const QString slides = m_folder->filePath("slides.pdf"), path = m_folder->filePath("mine.retrylab");
         typeIntoNextDialog(slides);
@@ -706,8 +701,8 @@ private Q_SLOTS:
         QTimer::singleShot(0, this, [this] { answer("Cancel"); });
         QVERIFY(!m_window->close());
         typeIntoNextDialog(path);
-        click<QPushButton>("saveLecture");
-        QTRY_VERIFY(!find<RunList>()->isChanged());
+        click<QToolButton>("saveLecture");
+        QTRY_VERIFY(!lecture().isChanged());
         QVERIFY(m_window->close());
 
         openWindow({1366, 768});
@@ -715,8 +710,8 @@ private Q_SLOTS:
         recent.removeIf([](const QAction *entry) { return !entry->text().endsWith(".retrylab"); });
         QCOMPARE(recent.size(), 1);
         recent.constFirst()->trigger();
-        QTRY_VERIFY(find<RunList>());
-        const QList<SavedRun> runs = find<RunList>()->runs();
+        QTRY_VERIFY(lecture().isOpen());
+        const QList<SavedRun> runs = lecture().slides();
         QCOMPARE(runs.size(), 3);
         QCOMPARE(runs[1].scenario, "effect-only");
         QCOMPARE(runs[2].conclusion, "<b>Mine</b>");
@@ -726,19 +721,15 @@ private Q_SLOTS:
     {
         openForClass();
         find<QAction>("editChapter")->trigger();
-        QTRY_VERIFY(find<RunList>());
-        QVERIFY(!find<RunList>()->isChanged() && !m_window->isFullScreen());
-        find<QListWidget>("runs")->setCurrentRow(2); // The first run; a text slide hides the controls.
-        QTRY_VERIFY(textSlide().isEmpty());
-        runScenario("race");
-        find<QListWidget>("runs")->setFocus(Qt::TabFocusReason);
-        QCOMPARE(caption(), findScenario(u"race")->conclusion()); // The focus alone picks no run.
-        QTest::keyClick(find<QListWidget>("runs"), Qt::Key_Down);
-        click<QPushButton>("removeRun");
-        QCOMPARE(find<RunList>()->count(), chapterScenarios().size() - 1);
+        QTRY_VERIFY(lecture().isOpen());
+        QVERIFY(!lecture().isChanged() && !m_window->isFullScreen());
+        m_window->activateWindow();
+        QTRY_VERIFY(find<QListWidget>("slides")->hasFocus());
+        key(Qt::Key_Delete);
+        QCOMPARE(lecture().count(), chapterScenarios().size() - 1);
         find<QAction>("editChapter")->trigger();
         answer("Discard");
-        QTRY_COMPARE(find<RunList>()->count(), chapterScenarios().size());
+        QTRY_COMPARE(lecture().count(), chapterScenarios().size());
     }
 
     void aPredictionIsJudgedAfterTheManualActions_data()
@@ -764,8 +755,8 @@ private Q_SLOTS:
         }
         trigger("addToLecture");
         m_window->view().setAsks(true);
+        showLecturePage();
         m_window->setPresenting(true);
-        find<RunList>()->start(0);
         QTRY_VERIFY(isAsking());
         click<QPushButton>("predict2");
         bool hasShownInterim = false;

@@ -2,7 +2,7 @@
 #include "export/lecture/slide.h"
 #include "model/experiment/clientmode.h"
 #include "narration/powercuttext.h"
-#include "pages/lab/presentation/runlist.h"
+#include "pages/lecture/presenting/presentation.h"
 #include "support/samplelecture.h"
 #include "ui/window/legibility.h"
 #include "ui/window/revealcheck.h"
@@ -61,7 +61,7 @@ class TestProjector : public QObject, private WindowTest
     void startStep(const QString &id)
     {
         const QList<Scenario> steps = chapterScenarios();
-        find<RunList>()->start(int(std::ranges::find(steps, id, &Scenario::id) - steps.begin()));
+        m_window->presentation().jumpTo(int(std::ranges::find(steps, id, &Scenario::id) - steps.begin()));
         QVERIFY(waitForStart(*findScenario(id)));
     }
 
@@ -241,10 +241,10 @@ private Q_SLOTS:
         for (SavedRun &step : steps)
             step.conclusion = "A conclusion.";
         present("en", {1280, 720});
-        find<RunList>()->add(steps, true);
+        m_window->presentation().start(steps, 0);
         const PlaybackModel &playback = m_window->view().playback();
-        for (int row = find<RunList>()->count() - int(steps.size()); row < find<RunList>()->count(); ++row) {
-            find<RunList>()->start(row);
+        for (int row = 0; row < steps.size(); ++row) {
+            m_window->presentation().jumpTo(row);
             RevealCheck reveal;
             for (int stop = 0; playback.hasUnrevealed(); ++stop) {
                 key(Qt::Key_PageDown);
@@ -253,7 +253,7 @@ private Q_SLOTS:
                 for (const QString &problem : reveal.problemsAtNextStop(m_window->view(), playback.timeline()).mid(0, 3))
                     m_problems << name + ": " + problem;
             }
-            if (row == find<RunList>()->count() - 1) {
+            if (row == steps.size() - 1) {
                 key(Qt::Key_PageDown);
                 QVERIFY(isShown("messageBar"));
                 savePicture("own-end");
@@ -279,7 +279,7 @@ private Q_SLOTS:
                 question->close();
         });
         dismissal.start(0);
-        find<RunList>()->start(2);
+        m_window->presentation().jumpTo(2);
         QTRY_VERIFY(!questions.isEmpty() || (!now().experiment().fault.cutsPower() && now().eventCount() == 1));
         QCOMPARE(questions.size(), 0);
     }
@@ -330,7 +330,7 @@ private Q_SLOTS:
         QCOMPARE(column("mails", 1).size(), 2);
         savePicture("what-if-result");
         key(Qt::Key_PageDown);
-        QVERIFY(m_window->view().lecture().isInLecture() && !isShown("designs"));
+        QVERIFY(m_window->presentation().plannedRun() && !isShown("designs"));
 
         startStep("power-cut");
         finishRun();

@@ -3,7 +3,6 @@
 #include "pages/coding/sourcepane.h"
 #include "pages/course/lessonpage.h"
 #include "pages/course/lessonsview.h"
-#include "pages/lab/presentation/runlist.h"
 #include "storage/labfile/scratchfolder.h"
 #include "support/platform/datafolder.h"
 #include "support/storedfiles.h"
@@ -42,7 +41,7 @@ class TestRecovery : public QObject, private WindowTest
         return copies().size() == 1 ? readRecoveryFolder(root() + '/' + copies()[0]).work : UnsavedWork();
     }
     static QString captionOf(const QList<SavedRun> &runs) { return runs.isEmpty() ? QString() : runs[0].words; }
-    QString caption() const { return find<RunList>() ? captionOf(find<RunList>()->runs()) : QString(); }
+    QString caption() const { return captionOf(lecture().slides()); }
     QString messages() const
     {
         return find<MessageBar>()->isVisible() ? find<MessageBar>()->findChild<QLabel *>()->text() : QString();
@@ -63,8 +62,8 @@ class TestRecovery : public QObject, private WindowTest
     void editLecture(const QString &path)
     {
         m_window->openGiven(path);
-        QTRY_VERIFY(find<RunList>());
-        QTest::keyClicks(find<QPlainTextEdit>("wordsForClass"), " edited");
+        QTRY_VERIFY(lecture().isOpen());
+        QTest::keyClicks(find<QPlainTextEdit>("slideCaption"), " edited");
     }
     void writeEssay()
     {
@@ -176,7 +175,7 @@ class TestRecovery : public QObject, private WindowTest
         writeEssay();
         nameDesign();
         if (endsItself) { // Straight after the last keystroke.
-            m_window->view().findChild<QPlainTextEdit *>("wordsForClass")->insertPlainText("!");
+            find<QPlainTextEdit>("slideCaption")->insertPlainText("!");
             kill(getpid(), qEnvironmentVariableIntValue("RETRYLAB_TEST_SIGNAL"));
         } else {
             QTest::keyClick(find<QLineEdit>("designTitle"), Qt::Key_Return);
@@ -208,7 +207,7 @@ class TestRecovery : public QObject, private WindowTest
         QTRY_VERIFY(offer().contains("week.retrylab") && offer().contains("Answers") && offer().contains("Mine"));
         answer("Restore");
         QTRY_COMPARE(caption(), expectedCaption);
-        QVERIFY(find<RunList>()->isChanged());
+        QVERIFY(lecture().isChanged());
         QTRY_COMPARE(Progress::load(progressPath())->lastText(m_essay, "why"), "my essay");
         QCOMPARE(DesignShelf().own().value(0).ownTitle, "Mine");
     }
@@ -266,7 +265,7 @@ private Q_SLOTS:
         start(); // The window ends again without quitting.
         answer("Restore");
         QTRY_COMPARE(caption(), "caption edited");
-        find<QPushButton>("saveLecture")->click();
+        find<QToolButton>("saveLecture")->click();
         QTRY_COMPARE(captionOf(*loadRuns(lecturePath())), "caption edited");
         QTRY_VERIFY(QDir(root()).isEmpty());
     }
@@ -395,8 +394,8 @@ private Q_SLOTS:
         answer("Restore");
         QTRY_VERIFY(messages().contains("changed or removed"));
         chooseLater(m_folder->filePath("mine.retrylab"));
-        find<QPushButton>("saveLecture")->click();
-        QTRY_VERIFY(!find<RunList>()->isChanged());
+        find<QToolButton>("saveLecture")->click();
+        QTRY_VERIFY(!lecture().isChanged());
         QCOMPARE(captionOf(*loadRuns(lecturePath())), "caption");
     }
 
@@ -539,7 +538,7 @@ private Q_SLOTS:
         m_window->show();
         editLecture(lecturePath());
         QVERIFY(QFileInfo(lecturePath()).dir().removeRecursively());
-        find<QPushButton>("saveLecture")->click();
+        find<QToolButton>("saveLecture")->click();
         QTRY_VERIFY(messages().contains("week.retrylab") && messages().contains("notes.sqlite"));
 
         const QString elsewhere = m_folder->filePath("rescued.retrylab");

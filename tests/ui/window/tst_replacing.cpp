@@ -1,6 +1,5 @@
 // The window never replaces a file without asking.
 #include "export/runfile/runfile.h"
-#include "pages/lab/presentation/runlist.h"
 #include "session/savedialog.h"
 #include "support/foldercontents.h"
 #include "ui/window/windowtest.h"
@@ -58,7 +57,7 @@ private Q_SLOTS:
         const Recording run{ran.experiment(), {}, ran.events()};
         QVERIFY(saveRuns({{run, "a"}, {run, "b"}}, m_folder->filePath("lecture.retrylab")));
         m_window->openGiven(m_folder->filePath("lecture.retrylab"));
-        QTRY_VERIFY(find<RunList>());
+        QTRY_VERIFY(lecture().isOpen());
     }
     void cleanup() { tidyUp(); }
 

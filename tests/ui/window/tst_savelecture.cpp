@@ -1,5 +1,5 @@
 #include "export/zip/zippacking.h"
-#include "pages/lab/presentation/runlist.h"
+#include "pages/lecture/lectureview.h"
 #include "support/tools.h"
 #include "ui/window/windowtest.h"
 #include "window/files/lectureexporter.h"
@@ -21,6 +21,8 @@ class TestSaveLecture : public QObject, private WindowTest
 {
     Q_OBJECT
 
+    int m_answers = 0;
+
     QString path() const { return m_folder->filePath("course/lecture.retrylab"); }
     static QString captions(const QList<SavedRun> &runs)
     {
@@ -34,7 +36,7 @@ class TestSaveLecture : public QObject, private WindowTest
         const auto runs = loadRuns(runFile);
         return runs ? captions(*runs) : runs.error().text();
     }
-    QString listed() const { return captions(find<RunList>()->runs()); }
+    QString listed() const { return captions(lecture().slides()); }
     void key(Qt::Key which, Qt::KeyboardModifiers modifiers = {})
     {
         m_window->activateWindow();
@@ -47,23 +49,23 @@ class TestSaveLecture : public QObject, private WindowTest
         QVERIFY(QDir(m_folder->path()).mkdir("course"));
         QVERIFY(saveRuns({{run, "a"}, {run, "b"}, {run, "c"}, {run, "d"}}, path()));
         m_window->openGiven(path());
-        QTRY_VERIFY(find<RunList>());
+        QTRY_VERIFY(lecture().isOpen());
     }
     void removeRows(const QList<int> &rows)
     {
-        auto *list = find<QListWidget>("runs");
+        auto *list = find<QListWidget>("slides");
         list->clearSelection();
         for (const int row : rows)
             list->item(row)->setSelected(true);
-        click<QPushButton>("removeRun");
+        find<QAction>("removeSlide")->trigger();
     }
     void answerNext(const QString &button)
     {
         QTimer::singleShot(0, this, [this, button] {
-            if (qobject_cast<QMessageBox *>(QApplication::activeModalWidget()))
-                answer(button);
-            else // Waiting here would block the code that opens the question.
-                answerNext(button);
+            if (!qobject_cast<QMessageBox *>(QApplication::activeModalWidget()))
+                return answerNext(button); // Waiting here would block the code that opens the question.
+            answer(button);
+            ++m_answers;
         });
     }
     /// Fills in the next file dialog, and confirms if it is expected to ask about replacing the file.
@@ -85,6 +87,7 @@ private Q_SLOTS:
     void init()
     {
         prepare();
+        m_answers = 0;
         openWindow({1024, 768});
         fullSpeed();
         press("run");
@@ -96,7 +99,7 @@ private Q_SLOTS:
     {
         Recording run = m_window->view().runs().value(0);
         run.experiment.emptyFirst = false; // As saved by the command line.
-        m_window->view().lecture().open({{run, "a"}});
+        openSavedRuns({{run}});
         QVERIFY(m_window->view().settings().isBorrowed());
         QVERIFY(m_window->view().experiment().emptyFirst);
     }
@@ -104,9 +107,9 @@ private Q_SLOTS:
     void shortcutSavesEveryRun()
     {
         openLecture();
-        QTest::keyClicks(find<QPlainTextEdit>("wordsForClass"), "1");
+        QTest::keyClicks(find<QPlainTextEdit>("slideCaption"), "1");
         key(Qt::Key_S, Qt::ControlModifier);
-        QTest::keyClicks(find<QPlainTextEdit>("wordsForClass"), "2");
+        QTest::keyClicks(find<QPlainTextEdit>("slideCaption"), "2");
         key(Qt::Key_S, Qt::ControlModifier);
         m_window->close(); // Waits for the save without asking.
         QTRY_VERIFY(!m_window->isVisible());
@@ -121,47 +124,34 @@ private Q_SLOTS:
                                         [](const QAction *entry) { return entry->text().endsWith("single.retrylab"); }));
     }
 
-    void aSingleSavedRunLeavesTheRoomToItsTrace()
+    void onlyAFileWithSlideTextsOpensOnTheLecturePage()
     {
         const Recording run = m_window->view().runs().value(0);
-        const QString single = m_folder->filePath("single.retrylab");
-        QVERIFY(saveRuns({{run}}, single));
-        m_window->openGiven(single);
-        QTRY_VERIFY(find<RunList>() && find<RunList>()->isVisible());
-        QVERIFY(!find<QPlainTextEdit>("wordsForClass")->isVisible());
-        QTRY_VERIFY(find<RunList>()->height() < m_window->height() / 10);
-        const auto *list = find<QListWidget>("runs");
-        QVERIFY(list->viewport()->rect().contains(list->visualItemRect(list->item(0))));
-
+        openSavedRuns({{run}, {run}});
+        QVERIFY(m_window->view().isVisible() && !lecture().isOpen());
+        QVERIFY(find<SavedRunBar>()->height() < m_window->height() / 10);
         click<QToolButton>("editAsLecture");
-        QVERIFY(find<QPlainTextEdit>("wordsForClass")->isVisible() && find<QPushButton>("saveLecture")->isVisible());
-        QVERIFY(!find<RunList>()->isChanged());
+        QVERIFY(find<QPlainTextEdit>("slideCaption")->isVisible() && !lecture().isChanged());
+        QCOMPARE(lecture().count(), 2);
 
-        click<QToolButton>("closeRuns");
-        m_window->view().lecture().open({{run}});
-        QVERIFY(!find<QPlainTextEdit>("wordsForClass")->isVisible());
-        m_window->view().lecture().open({{run}}); // Two runs are a lecture.
-        QVERIFY(find<QPlainTextEdit>("wordsForClass")->isVisible());
-
-        find<RunList>()->clear();
-        m_window->view().lecture().open({{run, "a"}}); // So is one with a caption.
-        QVERIFY(find<QPlainTextEdit>("wordsForClass")->isVisible());
+        m_window->showPage(MainWindow::Page::Lab);
+        openLecture();
+        QTRY_COMPARE(listed(), "abcd");
+        QVERIFY(find<QPlainTextEdit>("slideCaption")->isVisible());
+        openSavedRuns({{run}}); // It leaves the lecture alone.
+        QVERIFY(m_window->view().isVisible());
+        QCOMPARE(listed(), "abcd");
     }
 
-    void theButtonsStayWhenATextSlideIsSelected()
+    void aLectureWithoutTextsReopensOnItsPage()
     {
-        m_window->view().lecture().open({{m_window->view().runs().value(0), "a"}, {.recording = {}, .words = "b"}});
-        const auto places = [this] {
-            for (int depth = 0; depth < 8; ++depth) // Each layout passes its request on to the next.
-                QCoreApplication::sendPostedEvents(nullptr, QEvent::LayoutRequest);
-            QList<QRect> rects;
-            for (const QPushButton *button : find<RunList>()->findChildren<QPushButton *>(Qt::FindDirectChildrenOnly))
-                rects << QRect(button->mapTo(m_window.get(), QPoint()), button->size());
-            return rects;
-        };
-        const QList<QRect> before = places();
-        QVERIFY(!before.isEmpty() && find<RunList>()->go(1));
-        QCOMPARE(places(), before);
+        click<QToolButton>("addRun");
+        chooseNext(m_folder->filePath("plain"), false);
+        key(Qt::Key_S, Qt::ControlModifier);
+        QTRY_VERIFY(!lecture().isChanged());
+        trigger("closeLecture");
+        m_window->openGiven(m_folder->filePath("plain.retrylab"));
+        QTRY_COMPARE(lecture().count(), 1);
     }
 
     void oneRunNeverReplacesTheLecture()
@@ -188,21 +178,21 @@ private Q_SLOTS:
         m_window->close();
         QTRY_COMPARE(cancelled, 1);
         answerNext("Save");
-        click<QToolButton>("closeRuns");
+        trigger("closeLecture");
         QTRY_COMPARE(cancelled, 2);
-        QVERIFY(find<RunList>()->isVisible() && find<RunList>()->isChanged());
+        QVERIFY(lecture().isOpen() && lecture().isChanged());
 
         QVERIFY(QDir(m_folder->path()).mkdir("course"));
         answerNext("Save");
-        click<QToolButton>("closeRuns");
-        QTRY_VERIFY(!find<RunList>()->isVisible());
+        trigger("closeLecture");
+        QTRY_VERIFY(!lecture().isOpen());
         QCOMPARE(captionsIn(path()), "bcd");
     }
 
     void changeByAnotherProgramIsKept()
     {
         openLecture();
-        QVERIFY(saveRuns(find<RunList>()->runs().first(2), path()));
+        QVERIFY(saveRuns(lecture().slides().first(2), path()));
         QFile changed(path());
         QVERIFY(changed.open(QIODevice::Append));
         QVERIFY(changed.setFileTime(QDateTime::currentDateTime().addSecs(60), QFileDevice::FileModificationTime));
@@ -212,14 +202,20 @@ private Q_SLOTS:
         QCOMPARE(captionsIn(path()), "ab");
     }
 
-    void openingKeepsEditsAndAsksForAName()
+    void openingAsksAboutEditsAndAnotherFileCanBeAdded()
     {
         openLecture();
         removeRows({1, 2});
+        answerNext("Cancel");
+        const QSignalSpy replaced(&lecture(), &LectureDocument::replaced);
         m_window->openGiven(path());
+        QTRY_VERIFY(m_answers == 1 && !QApplication::activeModalWidget());
+        QVERIFY(replaced.isEmpty());
+        chooseNext(path(), false);
+        find<QAction>("importSlides")->trigger();
         QTRY_COMPARE(listed(), "adabcd");
         chooseNext(m_folder->filePath("both"), false);
-        find<QPushButton>("saveLecture")->click();
+        trigger("saveLectureAs");
         QTRY_COMPARE(captionsIn(m_folder->filePath("both.retrylab")), "adabcd");
         QCOMPARE(captionsIn(path()), "abcd");
     }
@@ -269,11 +265,12 @@ private Q_SLOTS:
         SKIP_WITHOUT("pandoc");
         openLecture();
         removeRows({1, 2, 3});
-        QTest::keyClicks(find<QLineEdit>("answerTitle"), "Commit both together");
-        find<RunList>()->hideConclusion();
+        QTest::keyClicks(find<QPlainTextEdit>("answerTitle"), "Commit both together");
+        find<LectureView>()->hideAnswer();
         QEvent languageChange(QEvent::LanguageChange);
-        QCoreApplication::sendEvent(find<RunList>(), &languageChange);
-        QVERIFY(!find<QLineEdit>("answerTitle")->isVisible()); // The class may still see the window.
+        QCoreApplication::sendEvent(find<LectureView>(), &languageChange);
+        QCoreApplication::sendPostedEvents();
+        QVERIFY(!find<QPlainTextEdit>("answerTitle")->isVisible()); // The class may still see the window.
         for (const auto &[action, name, part] : {std::tuple("exportPowerPoint", "a.pptx", "ppt/slides/slide3.xml"),
                                                  std::tuple("exportWord", "a.docx", "word/document.xml")}) {
             QFile file(m_folder->filePath(name));
@@ -290,14 +287,14 @@ private Q_SLOTS:
         removeRows({3, 1});
         removeRows({0, 1});
         QCOMPARE(listed(), "");
-        key(Qt::Key_F11); // The run on screen is no longer in the list.
         key(Qt::Key_F11);
-        click<QPushButton>("undoRemoveRun");
+        QVERIFY(!m_window->isFullScreen()); // There is nothing to present.
+        find<QAction>("undoSlides")->trigger();
         QCOMPARE(listed(), "ac");
-        find<QListWidget>("runs")->setFocus();
+        find<QListWidget>("slides")->setFocus();
         key(Qt::Key_Z, Qt::ControlModifier);
         QCOMPARE(listed(), "abcd");
-        QVERIFY(!find<QPushButton>("undoRemoveRun")->isEnabled());
+        QVERIFY(!find<QAction>("undoSlides")->isEnabled());
     }
 
     void pageDownStopsAtTheResult()

@@ -3,7 +3,6 @@
 #include "model/experiment/clientmode.h"
 #include "pages/course/lessonpage.h"
 #include "pages/course/lessonsview.h"
-#include "pages/lab/presentation/runlist.h"
 #include "ui/window/windowtest.h"
 #include "window/files/runfiles.h"
 
@@ -44,12 +43,6 @@ class TestShownRun : public QObject, private WindowTest
         const Timeline run = lab.run(LabTest::experiment(design, "before-insert-record"));
         return {{run.experiment(), "elsewhere.sqlite", run.events()}};
     }
-    void openRuns(const QList<SavedRun> &runs)
-    {
-        QVERIFY(saveRuns(runs, m_folder->filePath("opened.retrylab")));
-        m_window->openGiven(m_folder->filePath("opened.retrylab"));
-        QTRY_VERIFY(find<RunList>());
-    }
     QList<Recording> save()
     {
         const QString path = m_folder->filePath("saved.retrylab");
@@ -63,7 +56,7 @@ class TestShownRun : public QObject, private WindowTest
             dialog->findChild<QLineEdit *>("fileNameEdit")->setText(path);
             static_cast<QDialog *>(dialog)->accept();
         });
-        QSignalSpy saved(find<RunFiles>(), &RunFiles::runSaved);
+        QSignalSpy saved(find<RunFiles>(), &RunFiles::runFileUsed);
         trigger("saveRun");
         if (!hasAsked || (saved.isEmpty() && !saved.wait(waitLimitMs())))
             return {};
@@ -99,8 +92,8 @@ class TestShownRun : public QObject, private WindowTest
             QVERIFY(!Figure(content, everything).size().isEmpty());
         }
         trigger("addToLecture");
-        QVERIFY(find<RunList>());
-        const SavedRun added = find<RunList>()->runs().constLast();
+        QVERIFY(lecture().isOpen());
+        const SavedRun added = lecture().slides().constLast();
         QVERIFY(added.recording.experiment == shown.constLast().experiment);
         QCOMPARE(added.recording.events.size(), shown.constLast().events.size());
         QCOMPARE(bool(added.comparedRun), shown.size() == 2);
@@ -152,16 +145,15 @@ private Q_SLOTS:
     void openedRecording()
     {
         const SavedRun run = recorded(u"record-first");
-        openRuns({run});
+        openSavedRuns({run});
         verifyActions("rewind", {run.recording});
     }
 
     void pair()
     {
         const QList<SavedRun> runs{recorded(u"effect-first"), recorded(u"one-commit")};
-        openRuns(runs);
-        find<QListWidget>("runs")->selectAll();
-        click<QPushButton>("sideBySideWanted");
+        openSavedRuns(runs);
+        compareSavedRuns();
         QList<Recording> shown = m_window->view().runs();
         QCOMPARE(shown.size(), 2);
         for (int i : {0, 1})

@@ -2,6 +2,7 @@
 
 #include "pages/designs/designsview.h"
 #include "pages/lab/labview.h"
+#include "pages/lab/savedrunbar.h"
 #include "pages/lab/settings/killpointlist.h"
 #include "pages/lab/tracecolumn.h"
 #include "support/files/settingsfile.h"
@@ -190,6 +191,38 @@ protected:
     {
         QTRY_VERIFY(designTable().table().rows[designCell(fault).row()].under(fault).failure);
         clickDesignCell(designCell(fault));
+    }
+    LectureDocument &lecture() const { return m_window->lecture(); }
+    void showLecturePage() const
+    {
+        m_window->showPage(MainWindow::Page::Lecture);
+        QCoreApplication::sendPostedEvents();
+    }
+    /// From the first of them.
+    void presentSlides(const QList<SavedRun> &slides) const
+    {
+        m_window->setPresenting(false);
+        lecture().open(slides);
+        showLecturePage();
+        m_window->setPresenting(true);
+    }
+    /// Opens a file of runs without texts, which the Lab shows.
+    void openSavedRuns(const QList<SavedRun> &runs) const
+    {
+        const QString path = m_folder->filePath(QStringLiteral("opened.retrylab"));
+        QVERIFY(saveRuns(runs, path));
+        m_window->openGiven(path);
+        QTRY_VERIFY(find<SavedRunBar>() && find<SavedRunBar>()->runs().size() == runs.size());
+        QCoreApplication::sendPostedEvents();
+    }
+    /// Puts the saved run that is shown beside the first other one of its file.
+    void compareSavedRuns() const
+    {
+        const auto *button = find<QToolButton>("compareSavedRuns");
+        QVERIFY(button->isVisible() && button->isEnabled());
+        Q_EMIT button->menu()->aboutToShow();
+        button->menu()->actions().constFirst()->trigger();
+        QCoreApplication::sendPostedEvents();
     }
     KillPointList &killPoints() const { return *find<KillPointList>(); }
     /// The word beside each kill point.

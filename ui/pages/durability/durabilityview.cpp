@@ -143,9 +143,11 @@ QWidget *DurabilityView::tools() const
     return m_addToLecture;
 }
 
-std::optional<CommitCut> DurabilityView::commitCut() const
+std::optional<SavedRun> DurabilityView::asSlide() const
 {
-    return shown().analysis ? std::optional(shown().analysis->storedCut(shown().cut)) : std::nullopt;
+    if (!shown().analysis)
+        return std::nullopt;
+    return SavedRun{.recording = {}, .commitCut = shown().analysis->storedCut(shown().cut)};
 }
 
 FigureContent DurabilityView::figureContent() const

@@ -33,7 +33,7 @@ public:
     void step(int by) override;
     QWidget *choices() const override;
     QWidget *tools() const override;
-    std::optional<CommitCut> commitCut() const override;
+    std::optional<SavedRun> asSlide() const override;
     FigureContent figureContent() const override;
     QList<std::pair<QString, Sheet>> sheets() const override;
 

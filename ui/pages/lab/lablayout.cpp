@@ -58,7 +58,8 @@ void moveInto(QBoxLayout &layout, int index, QWidget *widget)
 
 LabLayout::LabLayout(QWidget &page, const Columns &columns, const ExperimentModel &settings, PanelToggles &toggles)
     : m_page(page), m_columns(columns), m_settings(settings), m_toggles(toggles), m_presentedHeader(new QWidget),
-      m_middle(new QWidget), m_sidebar(new QWidget), m_content(new QWidget), m_splitter(new PageSplitter(Qt::Horizontal))
+      m_bars(new QWidget), m_middle(new QWidget), m_sidebar(new QWidget), m_content(new QWidget),
+      m_splitter(new PageSplitter(Qt::Horizontal))
 {
     makePageLayout(*m_presentedHeader);
     makeColumnLayout(*m_sidebar)->addWidget(columns.drawer);
@@ -69,7 +70,7 @@ LabLayout::LabLayout(QWidget &page, const Columns &columns, const ExperimentMode
     m_sidebar->setAutoFillBackground(true);
     m_sidebar->layout()->setContentsMargins(kPageSpacing, kPageSpacing, kPageSpacing, kPageSpacing);
     m_content->layout()->setContentsMargins(kPageMargin, kPageSpacing, kPageMargin - 3, kPageSpacing);
-    middle->addWidget(m_sidebar);
+    middle->addWidget(m_sidebar, 4);
     middle->addWidget(m_content, 6);
     m_splitter->addWidget(m_middle);
     m_splitter->addWidget(columns.tables);
@@ -78,6 +79,8 @@ LabLayout::LabLayout(QWidget &page, const Columns &columns, const ExperimentMode
     QVBoxLayout *rows = makeColumnLayout(page);
     rows->setSpacing(0);
     rows->addWidget(m_presentedHeader);
+    makeColumnLayout(*m_bars)->setSpacing(0);
+    rows->addWidget(m_bars);
     auto *body = new QHBoxLayout;
     rows->addLayout(body, 1);
     body->addWidget(columns.setup);
@@ -144,12 +147,8 @@ void LabLayout::fitColumns()
     m_columns.trace->timeline().setFont(scaled(hasLargeTrace, kLargeTraceScale));
 
     const int sidebarPixels = m_sidebar->fontInfo().pixelSize();
-    const bool isStrip = m_isRunListCollapsed && m_columns.drawer->isHidden();
-    const bool isBeside = !isStrip && m_page.width() >= kWidthForSidebar * sidebarPixels;
+    const bool isBeside = m_page.width() >= kWidthForSidebar * sidebarPixels;
     boxOf(m_middle).setDirection(isBeside ? QBoxLayout::LeftToRight : QBoxLayout::BottomToTop);
-    if (m_runList) // Below the trace, there is room for only one of them.
-        m_runList->setVisible(m_isRunListOpen && !m_isPresenting && (isBeside || m_columns.drawer->isHidden()));
-    boxOf(m_middle).setStretchFactor(m_sidebar, isStrip ? 0 : m_runList && !m_runList->isHidden() ? 5 : 4);
     m_sidebar->setMinimumWidth(isBeside ? kSidebarWidth * sidebarPixels : 0);
     m_sidebar->setMaximumWidth(isBeside ? kSidebarWidth * sidebarPixels : QWIDGETSIZE_MAX);
 
@@ -158,20 +157,19 @@ void LabLayout::fitColumns()
                        : m_chosenShare ? qRound(*m_chosenShare * m_page.width())
                                        : std::max(m_page.width() * kTablesPercent / 100, kLeastTablesWidth * pixels);
     m_splitter->setSizes({std::max(1, total - tables), tables});
-    if (m_runList) { // A text slide has no tables, but the list's buttons must not move when one is selected.
-        const int width = total - std::max(tables, m_columns.tables->minimumSizeHint().width()) - 2 * kPageSpacing;
-        m_runList->setMaximumWidth(!isBeside && m_columns.tables->isHidden() && width > 0 ? width : QWIDGETSIZE_MAX);
-    }
 }
 
 bool LabLayout::presentsLecture() const
 {
-    return m_isPresenting && m_isRunListOpen && m_caption && !m_caption->isHidden();
+    return m_isPresenting && m_hasSlides && m_caption && !m_caption->isHidden();
 }
 
 void LabLayout::setPresenting(bool presenting)
 {
     m_isPresenting = presenting;
+    m_bars->setHidden(presenting);
+    if (m_caption)
+        m_caption->setPresenting(presenting);
     m_columns.setup->setPresenting(presenting);
     m_columns.setup->setMoreShown(m_columns.setup->isMoreShown() && !presenting);
     m_columns.trace->timeline().setPresented(presenting);
@@ -187,12 +185,12 @@ void LabLayout::setPresenting(bool presenting)
     updateVisibility();
 }
 
-void LabLayout::setLectureView(View view, const SlideOptions &options)
+void LabLayout::setView(View view, const SlideOptions &options)
 {
-    if (view == m_lectureView && options == m_slideOptions)
+    if (view == m_view && options == m_slideOptions)
         return;
     const bool togglesStorage = options.showsStorage != m_slideOptions.showsStorage;
-    m_lectureView = view;
+    m_view = view;
     m_slideOptions = options;
     if (m_isOnSlide && togglesStorage)
         m_toggles.setOpen(PanelToggles::Storage, options.showsStorage);
@@ -205,15 +203,16 @@ void LabLayout::setHeader(Header header)
         updateVisibility();
 }
 
-void LabLayout::addRunList(QWidget *list)
+void LabLayout::addBar(QWidget *bar)
 {
-    m_runList = list;
-    boxOf(m_sidebar).insertWidget(0, list);
+    boxOf(m_bars).addWidget(bar);
 }
 
-void LabLayout::addCaption(CaptionBar *caption)
+CaptionBar &LabLayout::caption()
 {
-    m_caption = caption;
+    if (m_caption)
+        return *m_caption;
+    auto *caption = m_caption = new CaptionBar;
     connect(caption, &CaptionBar::gridToggled, this, &LabLayout::gridToggled);
     connect(caption, &CaptionBar::exitWanted, this, &LabLayout::exitWanted);
     connect(caption, &CaptionBar::stepEntered, this, [this] {
@@ -226,19 +225,13 @@ void LabLayout::addCaption(CaptionBar *caption)
     caption->installEventFilter(this);
     m_columns.trace->header().addWidget(caption);
     updateVisibility();
+    caption->setPresenting(m_isPresenting);
+    return *caption;
 }
 
-void LabLayout::setRunListOpen(bool open)
+void LabLayout::setHasSlides(bool hasSlides)
 {
-    m_isRunListOpen = open;
-    if (open && boxOf(m_middle).direction() != QBoxLayout::LeftToRight) // The other settings would cover it.
-        m_columns.setup->setMoreShown(false);
-    updateVisibility();
-}
-
-void LabLayout::setRunListCollapsed(bool collapsed)
-{
-    m_isRunListCollapsed = collapsed;
+    m_hasSlides = hasSlides;
     updateVisibility();
 }
 
@@ -263,9 +256,7 @@ void LabLayout::placeHeader()
     if (presentsLecture())
         moveInto(header, 0, m_caption);
     moveInto(header, presentsLecture() ? 1 : 0, &headline);
-    if (m_caption && !m_isPresenting && m_lectureView == View::Comparison) // The pair replaces the trace's column.
-        moveInto(boxOf(m_content), 0, m_caption);
-    else if (m_caption && !presentsLecture())
+    if (m_caption && !presentsLecture())
         moveInto(header, 1, m_caption);
     headline.setCompact(m_isPresenting && m_caption && !m_caption->isHidden());
     m_presentedHeader->setVisible(m_isPresenting);
@@ -301,39 +292,35 @@ void LabLayout::updateVisibility()
     const auto &[setup, trace, tables, drawer] = m_columns;
     const bool isOnSlide = presentsLecture(), isWhatIf = m_toggles.isOpen(PanelToggles::WhatIf);
     placeStorage(isOnSlide);
-    // A lecture's list below the trace needs the room, so the outcomes of a power cut are then only under Storage.
-    const bool isLow = m_isRunListOpen && !m_isRunListCollapsed && !m_isPresenting &&
-                       m_page.width() < kWidthForSidebar * m_page.fontInfo().pixelSize();
-    trace->setOnSlide(isOnSlide, isLow ? m_toggles.isOpen(PanelToggles::Storage) : m_header == Header::Full || isWhatIf);
-    trace->headline().setReservesRoom(!isLow);
+    trace->setOnSlide(isOnSlide, m_header == Header::Full || isWhatIf);
     placeHeader();
 
     const bool showsPair = m_fullPageView && !m_fullPageView->isHidden();
-    const bool showsRun = !showsPair && m_lectureView != View::Text;
+    const bool showsRun = !showsPair && m_view != View::Text;
     const bool showsTrace = trace->currentTab() == TraceColumn::Trace, showsGrid = trace->currentTab() == TraceColumn::Levels;
-    const bool showsQuestion = showsRun && m_lectureView == View::Question && showsTrace;
+    const bool showsQuestion = showsRun && m_view == View::Question && showsTrace;
     trace->headline().setVisible(showsRun && m_header != Header::Sentence);
-    trace->playbackBar().setControlsShown(m_lectureView == View::None || !m_isPresenting);
+    trace->playbackBar().setControlsShown(m_view == View::None || !m_isPresenting);
     trace->setVisible(showsRun && !showsQuestion);
     showDiagram(showsQuestion);
     if (m_textSlide)
-        m_textSlide->setVisible(!showsPair && m_lectureView == View::Text);
+        m_textSlide->setVisible(!showsPair && m_view == View::Text);
 
     setup->setVisible(!m_isPresenting || (showsRun && isWhatIf));
-    const bool showsMore = setup->isMoreShown() && !setup->isHidden(), showsList = m_isRunListOpen && !m_isPresenting;
+    const bool showsMore = setup->isMoreShown() && !setup->isHidden();
     drawer->setOpen(showsMore);
-    m_sidebar->setVisible((!showsPair || m_lectureView == View::Comparison) && (showsMore || showsList));
+    m_sidebar->setVisible(!showsPair && showsMore);
 
-    const SlideOptions slide = isOnSlide && m_lectureView == View::Run ? m_slideOptions : SlideOptions();
+    const SlideOptions slide = isOnSlide && m_view == View::Run ? m_slideOptions : SlideOptions();
     const bool showsLayers = isOnSlide && m_toggles.isOpen(PanelToggles::Storage);
     const bool layersReplaceTables = showsLayers && slide.showsTimeline && m_slideOptions.showsStorage;
     const Counted counted = slide.question == SlideOptions::Question::Emails    ? Counted::Mails
                             : slide.question == SlideOptions::Question::Charges ? Counted::Charges
                                                                                 : Counted::Jobs;
-    const bool isBesideTrace = isOnSlide && m_lectureView == View::Run && slide.showsTimeline && !showsLayers;
+    const bool isBesideTrace = isOnSlide && m_view == View::Run && slide.showsTimeline && !showsLayers;
     tables->setSlideQuestion(isBesideTrace ? std::optional(counted) : std::nullopt);
     tables->setParts(slide.showsTables && !layersReplaceTables, showsLayers);
-    const bool presentsTables = showsRun && m_lectureView != View::Question && !showsGrid && (slide.showsTables || showsLayers);
+    const bool presentsTables = showsRun && m_view != View::Question && !showsGrid && (slide.showsTables || showsLayers);
     tables->setVisible(m_isPresenting ? presentsTables : showsRun);
     m_middle->setVisible(slide.showsTimeline || !showsTrace || m_toggles.isOpen(PanelToggles::Explanation) || showsMore ||
                          tables->isHidden());
@@ -341,8 +328,8 @@ void LabLayout::updateVisibility()
     if (m_caption) {
         m_caption->setTogglesShown(showsRun);
         m_caption->setControlsPinned(isWhatIf || showsGrid);
-        m_caption->setGridButton({.isVisible = m_lectureView != View::None && (showsGrid || showsLayers),
-                                  .isEnabled = showsGrid || m_lectureView == View::Run,
+        m_caption->setGridButton({.isVisible = m_view != View::None && showsRun && (showsGrid || showsLayers),
+                                  .isEnabled = showsGrid || m_view == View::Run,
                                   .isChecked = showsGrid});
     }
     fitHeader();

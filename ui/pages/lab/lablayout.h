@@ -1,6 +1,6 @@
 #pragma once
 
-#include "pages/lab/presentation/lecturestage.h"
+#include "export/runfile/slideoptions.h"
 
 #include <QObject>
 
@@ -9,6 +9,7 @@ class QSplitter;
 
 namespace retrylab {
 
+class CaptionBar;
 class ExperimentModel;
 class PanelToggles;
 class QuestionDiagram;
@@ -21,9 +22,9 @@ class TraceColumn;
 ///
 ///   set-up | headline, trace | tables
 ///
-/// The other settings and the list of a lecture's steps open inside the middle column, so no column moves. A presentation puts
-/// the headline and the caption above the columns, and shows the set-up only on request.
-class LabLayout : public QObject, public LectureStage
+/// The other settings open inside the middle column, so no column moves. A presentation puts the headline and the caption above
+/// the columns, and shows the set-up only on request. The layout takes ownership of the widgets that are added to it.
+class LabLayout : public QObject
 {
     Q_OBJECT
 
@@ -36,21 +37,43 @@ public:
         SettingsDrawer *drawer;
     };
 
+    /// A presentation shows only what the class needs at the moment.
+    enum class View {
+        None,
+        Question, ///< The step diagram.
+        Run,      ///< The panels that the slide's options select.
+        Text,     ///< The text slide.
+    };
+
+    /// What stands below the title.
+    enum class Header {
+        Full,     ///< The caption, the settings and the headline.
+        Sentence, ///< Only the step's caption or conclusion.
+        Headline, ///< Only the open question, or a result that the step has no conclusion for.
+        WhatIf,   ///< One line that says what has changed, and the headline.
+    };
+
     /// Makes the columns children of `page`.
     LabLayout(QWidget &page, const Columns &columns, const ExperimentModel &settings, PanelToggles &toggles);
 
     void setPresenting(bool presenting);
+    /// Whether the presentation has slides, whose caption takes the place of the toolbar.
+    void setHasSlides(bool hasSlides);
     bool presentsLecture() const;
 
-    void setLectureView(View view, const SlideOptions &options) override;
-    void setHeader(Header header) override;
-    void addRunList(QWidget *list) override;
-    void setRunListOpen(bool open) override;
-    void setRunListCollapsed(bool collapsed) override;
-    void addCaption(CaptionBar *caption) override;
-    void addTextSlide(QWidget *slide) override;
-    void addFullPageView(QWidget *view) override;
-    void updateVisibility() override;
+    /// `options` select the panels of View::Run.
+    void setView(View view, const SlideOptions &options);
+    void setHeader(Header header);
+    /// Created on first use.
+    CaptionBar &caption();
+    bool hasCaption() const { return m_caption; }
+    /// Adds a strip above the columns, which a presentation hides.
+    void addBar(QWidget *bar);
+    void addTextSlide(QWidget *slide);
+    /// Adds a widget that replaces all the panels for as long as it is not hidden.
+    void addFullPageView(QWidget *view);
+    /// Call after showing or hiding the full-page view.
+    void updateVisibility();
 
     QByteArray save() const;
     void restore(const QByteArray &state);
@@ -76,17 +99,16 @@ private:
     Columns m_columns;
     const ExperimentModel &m_settings;
     PanelToggles &m_toggles;
-    QWidget *m_presentedHeader, *m_middle, *m_sidebar, *m_content;
+    QWidget *m_presentedHeader, *m_bars, *m_middle, *m_sidebar, *m_content;
     QSplitter *m_splitter;
     CaptionBar *m_caption = nullptr;
     QuestionDiagram *m_diagram = nullptr; ///< Created on first use.
-    QWidget *m_runList = nullptr, *m_fullPageView = nullptr, *m_textSlide = nullptr;
+    QWidget *m_fullPageView = nullptr, *m_textSlide = nullptr;
     std::optional<double> m_chosenShare; ///< The tables' share of the page's width, once the user has dragged the divider.
-    View m_lectureView = View::None;
+    View m_view = View::None;
     Header m_header = Header::Full;
     SlideOptions m_slideOptions;
-    bool m_isPresenting = false, m_isOnSlide = false;
-    bool m_isRunListOpen = false, m_isRunListCollapsed = false;
+    bool m_isPresenting = false, m_isOnSlide = false, m_hasSlides = false;
 };
 
 } // namespace retrylab

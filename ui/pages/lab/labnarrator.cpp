@@ -6,6 +6,7 @@
 #include "narration/killpointresults.h"
 #include "pages/lab/durabilitycontroller.h"
 #include "pages/lab/state/experimentmodel.h"
+#include "pages/lab/state/labdriver.h"
 #include "pages/lab/state/playbackmodel.h"
 #include "pages/lab/state/predictioncontroller.h"
 #include "pages/lab/state/settingstracker.h"
@@ -33,9 +34,9 @@ bool followsMessageFault(const PlaybackModel &playback)
 
 LabNarrator::LabNarrator(const LabSession &session, const ExperimentModel &experiment, const SettingsTracker &tracker,
                          PlaybackModel &playback, const PredictionController &predictions, const DurabilityController &durability,
-                         StepPrediction stepPrediction, HeadlineBar &headline)
+                         HeadlineBar &headline)
     : m_session(session), m_experiment(experiment), m_tracker(tracker), m_playback(playback), m_predictions(predictions),
-      m_durability(durability), m_stepPrediction(std::move(stepPrediction)), m_headline(headline)
+      m_durability(durability), m_headline(headline)
 {
 }
 
@@ -79,13 +80,15 @@ Headline LabNarrator::runHeadline(const Moment &moment) const
     if (m_durability.adviser().breakingCut())
         headline.markAsLucky(tr("This cut was lucky: the level is durable, but the design fails at another cut."));
     const Kind kind = headline.kind;
-    if (kind == Kind::Verdict && m_playback.source() == PlaybackModel::Source::Saved && m_playback.hasUnrevealed())
-        return interimHeadline(headline);
     const bool hasPendingSettings = m_tracker.differFromShownRun();
-    if (hasPendingSettings && latest.hasEnded()) {
+    // A presentation names the changed settings above the headline, so even a result so far would seem to be theirs.
+    const bool isWhatIf = m_playback.driver() && m_tracker.hasUntriedEdit();
+    if (hasPendingSettings && (latest.hasEnded() || isWhatIf)) {
         return {Kind::Ask, tr("The settings have changed. Run again."),
                 tr("What is shown below is the last run. %1").arg(settingsLine(runSettings(m_playback.recording({}))))};
     }
+    if (kind == Kind::Verdict && m_playback.source() == PlaybackModel::Source::Saved && m_playback.hasUnrevealed())
+        return interimHeadline(headline);
     if (kind == Kind::Ask && m_playback.isOfRun() &&
         (m_playback.source() == PlaybackModel::Source::Saved || m_playback.isPresenting()))
         headline.text = tr("What will happen?"); // The usual opening assumes that a reply will be lost.
@@ -114,7 +117,8 @@ Headline LabNarrator::runHeadline(const Moment &moment) const
 
 void LabNarrator::showHeadline(const Moment &moment)
 {
-    if (const auto question = m_predictions.visibleQuestion()) {
+    const bool isOutdated = m_playback.driver() && m_tracker.hasUntriedEdit();
+    if (const auto question = m_predictions.visibleQuestion(); question && !isOutdated) {
         QStringList notes;
         // The answer depends on these settings, and a presentation hides their controls.
         if (const Experiment &run = moment.experiment();
@@ -129,7 +133,8 @@ void LabNarrator::showHeadline(const Moment &moment)
     std::optional<Prediction> prediction;
     if (showsFinalResult(m_playback, headline)) {
         const Prediction *own = m_predictions.predictionFor(moment);
-        prediction = own && own->isMade() ? *own : m_stepPrediction();
+        if (const LabDriver *driver = m_playback.driver(); driver && !(own && own->isMade()))
+            prediction = driver->prediction();
         if (!prediction && own)
             prediction = *own;
     }

@@ -1,11 +1,8 @@
 #pragma once
 
 #include "narration/headline.h"
-#include "narration/prediction.h"
 
 #include <QObject>
-
-#include <functional>
 
 namespace retrylab {
 
@@ -23,12 +20,9 @@ class LabNarrator : public QObject
 {
     Q_OBJECT
 public:
-    /// Returns the prediction for the presented step of a lecture, if any.
-    using StepPrediction = std::function<std::optional<Prediction>()>;
-
     LabNarrator(const LabSession &session, const ExperimentModel &experiment, const SettingsTracker &tracker,
                 PlaybackModel &playback, const PredictionController &predictions, const DurabilityController &durability,
-                StepPrediction stepPrediction, HeadlineBar &headline);
+                HeadlineBar &headline);
 
     /// Starts following the models. Call it last: the texts depend on the other subscribers being up to date.
     void subscribe();
@@ -45,7 +39,6 @@ private:
     PlaybackModel &m_playback;
     const PredictionController &m_predictions;
     const DurabilityController &m_durability;
-    StepPrediction m_stepPrediction;
     HeadlineBar &m_headline;
     bool m_hasOnlyStepped = false; ///< The live run began paused, as a resumed one does, and has not run by itself since.
 };

@@ -1,15 +1,19 @@
 #include "pages/lab/labview.h"
 
 #include "export/lecture/scenario.h"
+#include "export/lecture/slide.h"
 #include "export/sheet/labsheets.h"
 #include "export/sheet/trafficsheet.h"
+#include "model/history/runfacts.h"
 #include "model/history/timeline.h"
 #include "pages/lab/labtools.h"
 #include "pages/lab/playbackbar.h"
 #include "pages/lab/presentation/sidebyside.h"
+#include "pages/lab/savedrunbar.h"
 #include "pages/lab/settings/scenariomenu.h"
 #include "pages/lab/settings/settingsdrawer.h"
 #include "pages/lab/setupcolumn.h"
+#include "pages/lab/state/labdriver.h"
 #include "pages/lab/tablecolumn.h"
 #include "pages/lab/tracecolumn.h"
 #include "views/code/codepanel.h"
@@ -54,21 +58,19 @@ LabView::LabView(LabSession &session, QWidget *parent)
       m_durability(session, m_settings, m_playback, m_outcomes, *m_columns.trace),
       m_traffic(session, m_settings, m_tracker, m_playback, *m_columns.trace),
       m_guarantees(m_settings, m_playback, m_predictions, m_outcomes, m_toggles, m_columns.setup->guarantees()),
-      m_narrator(
-          session, m_settings, m_tracker, m_playback, m_predictions, m_durability, [this] { return m_lecture.stepPrediction(); },
-          m_columns.trace->headline()),
+      m_narrator(session, m_settings, m_tracker, m_playback, m_predictions, m_durability, m_columns.trace->headline()),
       m_explanation(m_playback, m_tracker, m_toggles, *m_viewer.timelineView()),
       m_nextStep(m_settings, m_playback, m_tracker, m_durability, m_columns.trace->headline()),
-      m_scenarios(session, m_settings, m_playback, m_predictions),
-      m_lecture(session, m_settings, m_playback, m_predictions, m_scenarios, m_layout, *m_viewer.timelineView()),
-      m_manual(session, m_settings, m_playback, m_predictions, m_lecture, *m_columns.trace),
-      m_presenter(session, m_playback, m_predictions, m_lecture, m_tracker, m_columns.trace->headline()),
-      m_rehearsal(session.workerProgram(), m_playback, m_lecture)
+      m_scenarios(session, m_settings, m_playback, m_predictions), m_comparisons(session, m_playback, m_layout),
+      m_caption(m_settings, m_playback, m_scenarios, m_comparisons, m_layout),
+      m_manual(session, m_settings, m_playback, m_predictions, *m_columns.trace),
+      m_presenter(session, m_playback, m_predictions, m_comparisons, m_tracker, m_columns.trace->headline()),
+      m_rehearsal(session.workerProgram(), m_playback)
 {
     connectSetup();
     connectTrace();
     connectSession();
-    connectLecture();
+    connectPresenting();
     m_narrator.subscribe();
     m_nextStep.subscribe();
     connect(&m_nextStep, &NextStepController::runWanted, this, &LabView::runWanted);
@@ -90,7 +92,7 @@ void LabView::connectSetup()
     });
 
     ScenarioMenu *examples = &m_tools->examples();
-    connect(examples, &ScenarioMenu::chapterWanted, this, &LabView::chapterWanted);
+    connect(examples, &ScenarioMenu::lectureWanted, this, &LabView::suppliedLectureWanted);
     connect(examples, &ScenarioMenu::picked, &m_scenarios, &ScenarioController::start);
     connect(examples, &ScenarioMenu::ownSettingsWanted, &m_settings, &ExperimentModel::giveBack);
     connect(&m_scenarios, &ScenarioController::currentChanged, this,
@@ -146,21 +148,15 @@ void LabView::connectSession()
     });
 }
 
-void LabView::connectLecture()
+void LabView::connectPresenting()
 {
-    connect(m_tools, &LabTools::addWanted, &m_lecture, &LectureController::addShownRun);
-    connect(m_columns.trace, &TraceColumn::comparisonWanted, &m_lecture, &LectureController::compareWithPrevious);
-    // The trace and the storage layers need the room of the controls.
-    connect(
-        &m_lecture, &LectureController::whatIfLostPower, this, [this] { m_toggles.setOpen(PanelToggles::WhatIf, false); },
-        Qt::QueuedConnection);
-    connect(&m_lecture, &LectureController::runActionsChanged, this, [this](bool canAdd, bool canCompare) {
-        m_tools->setCanAdd(canAdd);
-        m_columns.trace->setComparisonOffered(canCompare);
-    });
-    connect(&m_lecture, &LectureController::comparisonToggled, this, &LabView::updateSubject);
-    connect(&m_lecture, &LectureController::counterexampleChosen, this, &LabView::playCounterexample);
-    connect(&m_lecture, &LectureController::failed, this, &LabView::failed);
+    connect(m_tools, &LabTools::addWanted, this, &PageView::addToLectureRequested);
+    connect(m_columns.trace, &TraceColumn::comparisonWanted, &m_comparisons, &ComparisonController::compareWithPrevious);
+    connect(&m_comparisons, &ComparisonController::visibilityChanged, this, &LabView::updateSubject);
+    connect(&m_comparisons, &ComparisonController::visibilityChanged, this, &LabView::offerRunActions);
+    connect(&m_comparisons, &ComparisonController::trafficPairWanted, this,
+            [this](const Recording &pair) { showSavedRun({pair}); });
+    connect(&m_playback, &PlaybackModel::momentChanged, this, &LabView::offerRunActions);
     connect(&m_scenarios, &ScenarioController::ready, &m_presenter, &Presenter::noteScenarioReady);
     connect(&m_presenter, &Presenter::continueWanted, this, &LabView::continueWanted);
     connect(&m_presenter, &Presenter::whatIfWanted, &m_scenarios, [this] {
@@ -196,6 +192,99 @@ void LabView::offerResults()
     const bool offersLevels = !m_predictions.isAsking() && !m_outcomes.awaitsAnyPrediction();
     m_columns.setup->setLevelsOffered(offersLevels);
     m_columns.trace->setLevelsOffered(offersLevels);
+}
+
+void LabView::offerRunActions()
+{
+    const bool hasActions = hasFinishedRun() && !m_playback.isPresenting();
+    m_tools->setCanAdd(hasActions);
+    m_columns.trace->setComparisonOffered(hasActions && !m_playback.timeline().experiment().isTraffic() &&
+                                          m_comparisons.previousRun());
+}
+
+void LabView::showSavedRun(const SavedRun &run)
+{
+    const SlideOptions options = slideOptions(run);
+    m_scenarios.select(experimentToRepeat(run.recording), scenarioOf(run), options.question);
+    m_playback.showSaved(run.recording, false);
+    m_comparisons.showStep(run);
+    if (options.request >= 0)
+        m_viewer.timelineView()->pickRequest(options.request);
+}
+
+SavedRunBar &LabView::savedRuns()
+{
+    if (m_savedRuns)
+        return *m_savedRuns;
+    m_savedRuns = new SavedRunBar;
+    m_layout.addBar(m_savedRuns);
+    connect(m_savedRuns, &SavedRunBar::picked, this, &LabView::showSavedRun);
+    connect(m_savedRuns, &SavedRunBar::comparisonWanted, &m_comparisons, &ComparisonController::compare);
+    connect(m_savedRuns, &SavedRunBar::lectureWanted, this, &LabView::savedRunsEditWanted);
+    connect(m_savedRuns, &SavedRunBar::closeWanted, this, [this] {
+        m_savedRuns->setRuns({});
+        restoreOwnSettings();
+    });
+    connect(&m_playback, &PlaybackModel::timelineReplaced, m_savedRuns, &SavedRunBar::deselect);
+    return *m_savedRuns;
+}
+
+void LabView::restoreOwnSettings()
+{
+    m_scenarios.abandon();
+    showLive();
+}
+
+bool LabView::showsSavedRun() const
+{
+    return m_savedRuns && m_savedRuns->currentRow() >= 0 && !showsTwoRuns();
+}
+
+bool LabView::hasFinishedRun() const
+{
+    if (showsTwoRuns())
+        return m_comparisons.hasEnded();
+    return subject() != PageSubject::Grid && m_playback.isOfRun() && m_playback.timeline().latest().hasEnded();
+}
+
+std::optional<SavedRun> LabView::asSlide() const
+{
+    if (!hasFinishedRun())
+        return std::nullopt;
+    if (showsTwoRuns())
+        return m_comparisons.shownPair();
+    SavedRun run{m_playback.recording(m_session.file())};
+    const Scenario *scenario = m_scenarios.current();
+    if (scenario && scenario->isSetUpIn(run.recording.experiment) && scenario->holdsFor(endOf(run.recording)))
+        run.scenario = scenario->id();
+    if (const int request = m_viewer.timelineView()->openedRequest(); request >= 0) {
+        SlideOptions options = slideOptions(run);
+        options.request = request;
+        options.showsTimeline = true;
+        options.runsLive = false; // In another execution, something else may happen to that request.
+        run.options = options;
+    }
+    return run;
+}
+
+LabView::Parts LabView::parts()
+{
+    return {m_session,     m_settings,  m_tracker, m_playback, m_predictions,           m_scenarios,
+            m_comparisons, m_presenter, m_toggles, m_layout,   *m_viewer.timelineView()};
+}
+
+bool LabView::turnPage(int by)
+{
+    if (LabDriver *driver = m_playback.driver())
+        return driver->turnPage(by);
+    return by > 0 ? m_presenter.next() : m_presenter.previous();
+}
+
+bool LabView::stepRow(int by)
+{
+    if (LabDriver *driver = m_playback.driver())
+        return driver->stepRow(by);
+    return by > 0 ? m_presenter.stepForward() : m_presenter.stepBack();
 }
 
 bool LabView::awaitsResults() const
@@ -244,7 +333,8 @@ void LabView::setPresenting(bool presenting)
     m_toggles.setPresenting(presenting); // First, while the user's own panel is still open.
     m_playback.setPresenting(presenting);
     m_layout.setPresenting(presenting);
-    m_lecture.updatePresenting();
+    if (SideBySide *pair = m_comparisons.view())
+        pair->setPresenting(presenting);
     m_rehearsal.update();
     m_playback.refresh();
 }
@@ -277,7 +367,7 @@ QBoxLayout *LabView::runControlsPlace() const
 {
     if (m_playback.isPresenting())
         return nullptr;
-    return showsTwoRuns() ? &m_lecture.comparison()->runControlsPlace() : &m_columns.trace->playbackBar().runControlsPlace();
+    return showsTwoRuns() ? &m_comparisons.view()->runControlsPlace() : &m_columns.trace->playbackBar().runControlsPlace();
 }
 
 QWidget *LabView::tools() const
@@ -314,7 +404,7 @@ QList<Recording> LabView::runs() const
 
 FigureContent LabView::figureContent() const
 {
-    if (const SideBySide *comparison = m_lecture.comparison())
+    if (const SideBySide *comparison = m_comparisons.view())
         return comparison->figureContent();
 
     const Experiment &used = m_playback.timeline().experiment();
@@ -343,7 +433,7 @@ FigureContent LabView::figureContent() const
 
 QList<std::pair<QString, Sheet>> LabView::sheets() const
 {
-    if (const SideBySide *comparison = m_lecture.comparison())
+    if (const SideBySide *comparison = m_comparisons.view())
         return comparison->sheets();
     if (subject() == PageSubject::Grid)
         return {{tr("Compare the levels"), m_columns.trace->grid().sheet()}};

@@ -8,7 +8,8 @@
 #include "pages/lab/manualcontroller.h"
 #include "pages/lab/nextstep.h"
 #include "pages/lab/paneltoggles.h"
-#include "pages/lab/presentation/lecturecontroller.h"
+#include "pages/lab/presentation/comparisoncontroller.h"
+#include "pages/lab/presentation/examplecaption.h"
 #include "pages/lab/presentation/presenter.h"
 #include "pages/lab/presentation/rehearsal.h"
 #include "pages/lab/presentation/scenariocontroller.h"
@@ -25,6 +26,7 @@
 namespace retrylab {
 
 class LabTools;
+class SavedRunBar;
 
 /// The page "Lab". It connects three columns to the objects that hold the page's state, and has none of its own:
 ///
@@ -43,8 +45,9 @@ class LabTools;
 ///   GuaranteeController   which faults the run's design survives
 ///   ManualController      choosing workers, message faults and resuming
 ///   ScenarioController    the chosen example
-///   LectureController     saved runs, their captions and their comparison
-///   Presenter             moving through a run or a lecture
+///   ExampleCaption        its caption and conclusion
+///   ComparisonController  two runs side by side
+///   Presenter             moving through a run
 ///   ExplanationController the explanation under the trace
 ///   NextStepController    what the headline suggests after a result
 ///   PanelToggles          which optional panels are open
@@ -74,15 +77,50 @@ public:
     /// Shows the live run and follows its newest event.
     void showLive() { m_playback.showLive(); }
     PageSubject subject() const { return showsTwoRuns() ? PageSubject::Recording : m_playback.subject(); }
-    bool showsTwoRuns() const { return m_lecture.comparison() != nullptr; }
+    bool showsTwoRuns() const { return m_comparisons.view() != nullptr; }
     /// A background run has yet to deliver an outcome, a guarantee or the next step.
     bool awaitsResults() const;
     const KillPointOutcomes &outcomes() const { return m_outcomes; }
     const DurabilityController &durability() const { return m_durability; }
     const PlaybackModel &playback() const { return m_playback; }
     PredictionController &predictions() { return m_predictions; }
-    LectureController &lecture() { return m_lecture; }
     Presenter &presenter() { return m_presenter; }
+    ComparisonController &comparisons() { return m_comparisons; }
+
+    /// Shows the end of the run with its settings, and its comparison or selected request.
+    void showSavedRun(const SavedRun &run);
+    /// Created on first use.
+    SavedRunBar &savedRuns();
+    bool showsSavedRun() const;
+    /// The run on the page, with its example and its selected request, or the comparison that replaces it. Nothing unless it has
+    /// ended.
+    std::optional<SavedRun> asSlide() const override;
+    bool hasFinishedRun() const;
+    bool hasUntriedSettings() const { return m_tracker.hasUntriedEdit(); }
+    /// Gives back any borrowed settings, and shows the live run.
+    void restoreOwnSettings();
+    /// See LabLayout::addBar().
+    void addBar(QWidget *bar) { m_layout.addBar(bar); }
+
+    /// What a LabDriver works with.
+    struct Parts
+    {
+        const LabSession &session;
+        ExperimentModel &settings;
+        const SettingsTracker &tracker;
+        PlaybackModel &playback;
+        PredictionController &predictions;
+        ScenarioController &scenarios;
+        ComparisonController &comparisons;
+        Presenter &presenter;
+        PanelToggles &toggles;
+        LabLayout &layout;
+        TimelineView &timeline;
+    };
+    Parts parts();
+    /// These two go to the driver, or else to the presenter. See LabDriver.
+    bool turnPage(int by);
+    bool stepRow(int by);
 
     /// Whether a run pauses after a crash and asks for a prediction.
     void setAsks(bool asks);
@@ -109,7 +147,9 @@ Q_SIGNALS:
     void lessonsWanted();
     /// Asks for the table of all designs, starting with a recommendation.
     void adviceWanted();
-    void chapterWanted();
+    void suppliedLectureWanted();
+    /// Asks to edit the runs of savedRuns() as a lecture.
+    void savedRunsEditWanted();
     /// Asks the window to end the presentation.
     void exitWanted();
     /// Asks the window to run the current settings at its speed.
@@ -126,9 +166,10 @@ private:
     void connectSetup();
     void connectTrace();
     void connectSession();
-    void connectLecture();
+    void connectPresenting();
     void updateSubject();
     void offerResults();
+    void offerRunActions();
 
     LabSession &m_session;
     ExperimentModel m_settings;
@@ -148,10 +189,12 @@ private:
     ExplanationController m_explanation;
     NextStepController m_nextStep;
     ScenarioController m_scenarios;
-    LectureController m_lecture;
+    ComparisonController m_comparisons;
+    ExampleCaption m_caption;
     ManualController m_manual;
     Presenter m_presenter;
     Rehearsal m_rehearsal;
+    SavedRunBar *m_savedRuns = nullptr;
 };
 
 } // namespace retrylab

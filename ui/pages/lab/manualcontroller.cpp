@@ -2,7 +2,6 @@
 
 #include "pages/lab/deliverybar.h"
 #include "pages/lab/playbackbar.h"
-#include "pages/lab/presentation/lecturecontroller.h"
 #include "pages/lab/racebar.h"
 #include "pages/lab/state/experimentmodel.h"
 #include "pages/lab/state/playbackmodel.h"
@@ -12,9 +11,8 @@
 namespace retrylab {
 
 ManualController::ManualController(LabSession &session, ExperimentModel &settings, PlaybackModel &playback,
-                                   const PredictionController &predictions, const LectureController &lecture, TraceColumn &column)
-    : m_session(session), m_settings(settings), m_playback(playback), m_predictions(predictions), m_lecture(lecture),
-      m_column(column)
+                                   const PredictionController &predictions, TraceColumn &column)
+    : m_session(session), m_settings(settings), m_playback(playback), m_predictions(predictions), m_column(column)
 {
     RaceBar *race = &column.race();
     connect(&settings, &ExperimentModel::changed, race,
@@ -42,9 +40,9 @@ ManualController::ManualController(LabSession &session, ExperimentModel &setting
 
 void ManualController::updateRaceBar()
 {
-    const bool isLecture = m_playback.isPresenting() && (m_lecture.isInLecture() || m_lecture.canReturn());
-    const bool isPaused = m_session.state() == LabSession::State::Paused && !m_predictions.hasLiveQuestion() && !isLecture &&
-                          m_playback.subject() == PageSubject::LiveRun && !m_playback.live().experiment().isTraffic();
+    const bool isPaused = m_session.state() == LabSession::State::Paused && !m_predictions.hasLiveQuestion() &&
+                          !m_playback.driver() && m_playback.subject() == PageSubject::LiveRun &&
+                          !m_playback.live().experiment().isTraffic();
     m_column.race().setRun(m_playback.live().latest(), m_session.choices(), isPaused);
 }
 

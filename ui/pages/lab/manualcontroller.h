@@ -7,7 +7,6 @@
 namespace retrylab {
 
 class ExperimentModel;
-class LectureController;
 class PlaybackModel;
 class PredictionController;
 class TraceColumn;
@@ -21,7 +20,7 @@ class ManualController : public QObject
 public:
     /// All arguments must outlive it.
     ManualController(LabSession &session, ExperimentModel &settings, PlaybackModel &playback,
-                     const PredictionController &predictions, const LectureController &lecture, TraceColumn &column);
+                     const PredictionController &predictions, TraceColumn &column);
 
 private:
     void updateRaceBar();
@@ -33,7 +32,6 @@ private:
     const ExperimentModel &m_settings;
     PlaybackModel &m_playback;
     const PredictionController &m_predictions;
-    const LectureController &m_lecture;
     TraceColumn &m_column;
 };
 

@@ -1,6 +1,6 @@
 #include "window/files/lecturefile.h"
 
-#include "pages/lab/presentation/runlist.h"
+#include "pages/lecture/document/lecturedocument.h"
 #include "session/backgroundtask.h"
 #include "support/base/errorhistory.h"
 #include "window/files/runfiles.h"
@@ -14,25 +14,24 @@
 
 namespace retrylab {
 
-LectureFile::LectureFile(QWidget *window, RunFiles &files) : QObject(&files), m_window(window), m_files(files) {}
-
-void LectureFile::noteOpened(RunList &list, const QString &path, const QDateTime &modified)
+LectureFile::LectureFile(QWidget *window, LectureDocument &document, RunFiles &files)
+    : QObject(&files), m_window(window), m_document(document), m_files(files)
 {
-    if (!path.isEmpty())
-        Q_EMIT fileUsed(QFileInfo(path).absoluteFilePath());
-    if (isOpen()) { // The list now combines several files, so none of them is overwritten without asking.
+    connect(&document, &LectureDocument::replaced, this, [this] {
+        m_path.clear();
         m_modified = {};
+        m_saveError.reset();
+    });
+}
+
+void LectureFile::noteOpened(const QString &path, const QDateTime &modified)
+{
+    if (path.isEmpty())
         return;
-    }
-    m_list = &list;
     m_path = path;
     m_modified = path.endsWith(u".retrylab", Qt::CaseInsensitive) ? modified : QDateTime();
-    m_saveError.reset();
-    connect(m_list, &RunList::edited, this, &LectureFile::changed);
-    connect(m_list, &RunList::saveWanted, this, &LectureFile::save);
-    connect(m_list, &RunList::saveAsWanted, this, &LectureFile::saveAs);
-    connect(m_list, &RunList::closeWanted, this, [this] { closeThen([] {}); });
-    Q_EMIT openChanged();
+    m_document.setName(QFileInfo(path).fileName());
+    Q_EMIT fileUsed(QFileInfo(path).absoluteFilePath());
 }
 
 void LectureFile::save()
@@ -41,9 +40,7 @@ void LectureFile::save()
         m_afterSave = [this] { save(); };
         return;
     }
-    if (m_list->isEmpty())
-        return Q_EMIT m_files.hintWanted(tr("The lecture is empty, so it was not saved."));
-    if (!m_modified.isValid())
+    if (!m_modified.isValid() || m_document.count() == 0)
         return saveAs();
     m_isSaving = true;
     const auto isUnchanged = [path = m_path, expected = m_modified] {
@@ -69,6 +66,8 @@ void LectureFile::saveAs()
         m_afterSave = [this] { saveAs(); };
         return;
     }
+    if (m_document.count() == 0)
+        return Q_EMIT m_files.hintWanted(tr("The lecture is empty, so it was not saved."));
     const QFileInfo current(m_path);
     const QString name = m_path.isEmpty() ? QStringLiteral("lecture") : current.dir().filePath(current.completeBaseName());
     const QString path = m_files.askForRunFile(tr("Save lecture"), name + QStringLiteral(".retrylab"));
@@ -78,16 +77,16 @@ void LectureFile::saveAs()
 
 void LectureFile::write(const QString &path)
 {
-    if (m_list->isEmpty())
+    if (m_document.count() == 0)
         return finish(std::nullopt);
     m_isSaving = true;
-    m_files.write(m_list->runs(), path, [this, path, revision = m_list->revision()](const Result<QDateTime> &modified) {
+    m_files.write(m_document.slides(), path, [this, path, revision = m_document.revision()](const Result<QDateTime> &modified) {
         if (modified) {
             m_path = path;
             m_modified = *modified;
-            m_list->markSaved(revision);
+            m_document.setName(QFileInfo(path).fileName());
+            m_document.markSaved(revision);
             Q_EMIT fileUsed(path);
-            Q_EMIT changed();
         }
         finish(modified ? std::nullopt : std::optional(modified.error()));
     });
@@ -125,7 +124,7 @@ LectureFile::Choice LectureFile::askAboutChanges()
 bool LectureFile::mayClose(const std::function<void()> &closeAgain)
 {
     if (!m_isSaving) {
-        if (!isOpen() || !m_list->isChanged() || m_list->isEmpty())
+        if (!m_document.isChanged() || m_document.count() == 0)
             return true;
         const Choice choice = askAboutChanges();
         if (choice == Choice::Discard || choice == Choice::Cancel)
@@ -141,13 +140,8 @@ void LectureFile::closeThen(const std::function<void()> &next)
 {
     if (!mayClose([this, next] { closeThen(next); }))
         return;
-    if (isOpen()) {
-        m_list->disconnect(this);
-        std::exchange(m_list, nullptr)->clear();
-        m_path.clear();
-        Q_EMIT openChanged();
-        Q_EMIT changed();
-    }
+    if (m_document.isOpen())
+        m_document.close();
     next();
 }
 

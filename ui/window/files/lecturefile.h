@@ -12,26 +12,25 @@ class QWidget;
 
 namespace retrylab {
 
+class LectureDocument;
 class RunFiles;
-class RunList;
 
-/// Links the open lecture (the list of saved runs) to its file: Save, Save as, and the prompt about unsaved changes.
+/// Links the open lecture to its file: Save, Save as, and the prompt about unsaved changes.
 class LectureFile : public QObject
 {
     Q_OBJECT
 public:
-    LectureFile(QWidget *window, RunFiles &files);
+    LectureFile(QWidget *window, LectureDocument &document, RunFiles &files);
 
-    /// The runs of this file were added to the list. The path is empty for a lecture that has no file yet.
-    void noteOpened(RunList &list, const QString &path, const QDateTime &modified);
-    bool isOpen() const { return m_list != nullptr; }
-    /// Null if no lecture is open.
-    const RunList *list() const { return m_list; }
+    /// Call after the document has opened the slides of this file.
+    void noteOpened(const QString &path, const QDateTime &modified);
+    LectureDocument &document() const { return m_document; }
     /// Empty if no lecture is open, or it has no file yet.
     const QString &path() const { return m_path; }
     /// Of the file when it was last read or written. Invalid if Save has to ask for a file name.
     const QDateTime &modified() const { return m_modified; }
     void save();
+    void saveAs();
     /// True if closing now loses nothing, or the user discards the changes. If the lecture has to be written first, returns
     /// false and calls closeAgain afterwards, which asks again if the save has failed.
     bool mayClose(const std::function<void()> &closeAgain);
@@ -39,22 +38,18 @@ public:
     void closeThen(const std::function<void()> &next);
 
 Q_SIGNALS:
-    void openChanged();
-    /// The lecture was edited, saved or closed.
-    void changed();
     /// This file was opened or saved.
     void fileUsed(const QString &path);
 
 private:
-    void saveAs();
     void write(const QString &path);
     void finish(const std::optional<Error> &error);
     enum class Choice { Save, SaveAs, Discard, Cancel };
     Choice askAboutChanges();
 
     QWidget *m_window;
+    LectureDocument &m_document;
     RunFiles &m_files;
-    RunList *m_list = nullptr;
     QString m_path;
     QDateTime m_modified;
     std::optional<Error> m_saveError; ///< Why the last save failed.

@@ -1,6 +1,6 @@
 #include "window/files/runfiles.h"
 
-#include "pages/lab/presentation/runlist.h"
+#include "pages/lecture/document/lecturedocument.h"
 #include "session/backgroundtask.h"
 #include "session/savedialog.h"
 #include "window/files/lecturefile.h"
@@ -25,28 +25,28 @@ Result<QDateTime> modifiedAfter(const Result<> &written, const QString &path)
 
 } // namespace
 
-RunFiles::RunFiles(QWidget *window, std::function<QList<Recording>()> shown)
+RunFiles::RunFiles(QWidget *window, LectureDocument &lecture, std::function<QList<SavedRun>(bool)> shown)
     : QObject(window), m_window(window), m_shown(std::move(shown)), m_actions(window, &RunFiles::tr),
-      m_lecture(new LectureFile(window, *this))
+      m_lecture(new LectureFile(window, lecture, *this))
 {
-    m_saveLecture = m_actions.add({}, QT_TR_NOOP("Save lecture"), QT_TR_NOOP("Save all runs in the list, with their captions"),
+    m_saveLecture = m_actions.add({}, QT_TR_NOOP("Save lecture"), QT_TR_NOOP("Save all the slides in one file"),
                                   [this] { m_lecture->save(); });
     m_save = m_actions.add({}, QT_TR_NOOP("Save run…"), QT_TR_NOOP("Save the run on this page, including all its events"),
                            [this] { saveShown(false); });
     m_save->setObjectName(QStringLiteral("saveRun"));
     m_page = m_actions.add({}, QT_TR_NOOP("This run as a web page…"),
-                           QT_TR_NOOP("Save this run, or the lecture it belongs to, as an interactive web page"),
+                           QT_TR_NOOP("Save this run, or on the Lecture page the whole lecture, as an interactive web page"),
                            [this] { saveShown(true); });
     m_page->setObjectName(QStringLiteral("savePage"));
     m_folder = QStandardPaths::writableLocation(QStandardPaths::DocumentsLocation);
-    connect(m_lecture, &LectureFile::openChanged, this, &RunFiles::updateActions);
+    connect(&lecture, &LectureDocument::replaced, this, &RunFiles::updateActions);
     updateActions();
 }
 
 /// Ctrl+S saves the lecture while one is open, and otherwise the run on screen.
 void RunFiles::updateActions()
 {
-    const bool hasLecture = m_lecture->isOpen();
+    const bool hasLecture = m_lecture->document().isOpen();
     m_saveLecture->setEnabled(hasLecture);
     (hasLecture ? m_save : m_saveLecture)->setShortcut({});
     (hasLecture ? m_saveLecture : m_save)->setShortcut(QKeySequence::Save);
@@ -58,43 +58,39 @@ void RunFiles::addTo(QMenu &menu)
     menu.addActions({m_save, m_saveLecture});
 }
 
-void RunFiles::openRuns(const QString &path)
+void RunFiles::load(const QString &path, const Loaded &done, const std::function<void()> &otherwise)
 {
-    open(path, [this, path] { Q_EMIT failed({ErrorCode::BadArgument, tr("%1 contains no runs.").arg(path), {}}); });
-}
-
-void RunFiles::open(const QString &path, const std::function<void()> &otherwise)
-{
-    struct Loaded
-    {
-        QDateTime modified;
-        Result<QList<SavedRun>> runs;
-    };
-    const auto load = [path]() -> std::optional<Loaded> {
+    const auto read = [path]() -> std::optional<Result<Contents>> {
         if (path.endsWith(u".retrylab", Qt::CaseInsensitive) && !QFileInfo::exists(path)) // It must not become a lab file.
-            return Loaded{{}, Error{ErrorCode::FileMissing, path, {}}};
+            return Error{ErrorCode::FileMissing, path, {}};
         if (!isRunFile(path))
             return std::nullopt;
-        return Loaded{QFileInfo(path).lastModified(), loadRuns(path)};
+        const QDateTime modified = QFileInfo(path).lastModified();
+        const Result<QList<SavedRun>> runs = loadRuns(path);
+        return runs ? Result<Contents>(Contents{*runs, path, modified}) : runs.error();
     };
-    BackgroundTask::run(*this, load, [this, path, otherwise](const std::optional<Loaded> &loaded) {
-        if (!loaded)
+    BackgroundTask::run(*this, read, [this, path, done, otherwise](const std::optional<Result<Contents>> &contents) {
+        if (!contents && otherwise)
             return otherwise();
-        if (!loaded->runs)
-            return Q_EMIT failed(loaded->runs.error());
+        if (!contents)
+            return Q_EMIT failed({ErrorCode::BadArgument, tr("%1 contains no runs.").arg(path), {}});
+        if (!*contents)
+            return Q_EMIT failed(contents->error());
         m_folder = QFileInfo(path).absolutePath();
-        Q_EMIT opened(*loaded->runs, path, loaded->modified);
+        done(**contents);
     });
+}
+
+void RunFiles::choose(const QString &title, const Loaded &done)
+{
+    const QString path = QFileDialog::getOpenFileName(m_window, title, m_folder, tr("Lectures and runs (*.retrylab *.html)"));
+    if (!path.isEmpty())
+        load(path, done);
 }
 
 void RunFiles::saveShown(bool asPage)
 {
-    QList<SavedRun> runs;
-    for (const Recording &run : m_shown())
-        runs.append({run});
-    if (const RunList *lecture = m_lecture->list();
-        asPage && lecture && lecture->current() && lecture->parentWidget()->isVisible())
-        runs = lecture->runs();
+    const QList<SavedRun> runs = m_shown(asPage);
     if (runs.isEmpty())
         return Q_EMIT hintWanted(tr("This page has no run to save."));
     const QString path = asPage ? pathFor(tr("Save as web page"), QStringLiteral("run.html"), tr("Web pages (*.html)"))
@@ -107,7 +103,7 @@ void RunFiles::saveShown(bool asPage)
     BackgroundTask::run(*this, isLectureFile, [this, runs, path, asPage](bool isLecture) {
         const auto announce = [this, path](const Result<QDateTime> &saved) {
             if (saved)
-                Q_EMIT runSaved(path);
+                Q_EMIT runFileUsed(path);
         };
         if (isLecture)
             Q_EMIT failed(

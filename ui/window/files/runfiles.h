@@ -11,6 +11,7 @@ class QMenu;
 
 namespace retrylab {
 
+class LectureDocument;
 class LectureExporter;
 class LectureFile;
 
@@ -19,16 +20,25 @@ class RunFiles : public QObject
 {
     Q_OBJECT
 public:
-    /// `shown` returns the runs on the current page.
-    RunFiles(QWidget *window, std::function<QList<Recording>()> shown);
+    /// `shown` returns the runs on the current page, or for a web page the lecture that it shows.
+    RunFiles(QWidget *window, LectureDocument &lecture, std::function<QList<SavedRun>(bool asPage)> shown);
 
     void addTo(QMenu &menu);
     QAction *pageAction() const { return m_page; }
     void retranslate() { m_actions.retranslate(); }
-    /// Calls `otherwise` if the file is not a run file.
-    void open(const QString &path, const std::function<void()> &otherwise);
-    /// Reports an error if the file is not a run file.
-    void openRuns(const QString &path);
+    QAction *saveLectureAction() const { return m_saveLecture; }
+
+    struct Contents
+    {
+        QList<SavedRun> runs;
+        QString path;
+        QDateTime modified;
+    };
+    using Loaded = std::function<void(const Contents &)>;
+    /// Without `otherwise`, a file that is not a run file is an error.
+    void load(const QString &path, const Loaded &done, const std::function<void()> &otherwise = {});
+    /// The same for a file that the user chooses now.
+    void choose(const QString &title, const Loaded &done);
     LectureFile &lecture() { return *m_lecture; }
     /// Empty if the user cancels.
     QString askForRunFile(const QString &title, const QString &suggestion);
@@ -41,8 +51,7 @@ public:
     void trackExport(const LectureExporter &exporter);
 
 Q_SIGNALS:
-    void opened(const QList<retrylab::SavedRun> &runs, const QString &path, const QDateTime &modified);
-    void runSaved(const QString &path);
+    void runFileUsed(const QString &path);
     void hintWanted(const QString &hint);
     void exportingChanged(bool isExporting);
     void failed(const retrylab::Error &error);
@@ -53,7 +62,7 @@ private:
     void writePage(const QList<SavedRun> &runs, const QString &path, const Written &done);
 
     QWidget *m_window;
-    std::function<QList<Recording>()> m_shown;
+    std::function<QList<SavedRun>(bool)> m_shown;
     Actions m_actions;
     LectureFile *m_lecture;
     QAction *m_saveLecture, *m_save, *m_page;

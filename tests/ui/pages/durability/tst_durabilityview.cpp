@@ -29,7 +29,10 @@ class TestDurabilityView : public QObject
     CommitStepList *steps() const { return find<CommitStepList>(); }
     OutcomeCards *cards() const { return find<OutcomeCards>(); }
     QString pages() const { return find<PageTilesView>()->scene().description(); }
-    CommitAction cutAfter() const { return m_view->commitCut().value_or(CommitCut{.after = CommitAction::Start}).after; }
+    CommitAction cutAfter() const
+    {
+        return m_view->asSlide().value_or(SavedRun()).commitCut.value_or(CommitCut{.after = CommitAction::Start}).after;
+    }
     void chooseCell(Journal journal, Synchronous level) const
     {
         const int cell = (journal == Journal::Wal ? 4 : 0) + int(level);

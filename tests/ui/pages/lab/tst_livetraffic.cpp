@@ -230,10 +230,10 @@ private Q_SLOTS:
         QVERIFY(m_window->view().figureContent().run->baseline);
 
         const QStringList pair = scoreboard();
-        const SavedRun step = m_window->view().lecture().shownRun();
+        const SavedRun step = *m_window->view().asSlide();
         press("reset");
         QTRY_VERIFY(scoreboard().isEmpty());
-        m_window->view().lecture().open(*readRuns(writeRuns({step}), "pair"));
+        m_window->view().showSavedRun(readRuns(writeRuns({step}), "pair")->constFirst());
         QTRY_COMPARE(scoreboard(), pair);
         find<QToolButton>("histogram")->click();
         QCOMPARE(sceneText().count("first attempts"), 2);
@@ -413,13 +413,13 @@ private Q_SLOTS:
     void aRehearsalStaysOutOfThePresentation()
     {
         finishScenario("traffic-duplicates");
-        const SavedRun step = m_window->view().lecture().shownRun();
+        const SavedRun step = *m_window->view().asSlide();
         finishScenario("traffic-fixed");
         QTRY_COMPARE(scoreboard().size(), 2);
-        m_window->view().lecture().open({step});
-        m_window->view().setPresenting(true);
+        presentSlides({step});
         QTRY_COMPARE(now().experiment().design.id, "effect-first");
         QTRY_COMPARE(scoreboard().size(), 1);
+        m_window->setPresenting(false);
     }
 
     void rowsOfInterruptedTrafficAreRecognisedAfterARestart()

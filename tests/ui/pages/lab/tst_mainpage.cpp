@@ -164,7 +164,7 @@ class TestMainPage : public QObject, WindowTest
             if (chip->width() < chip->sizeHint().width())
                 faults << "shortened: " + chip->text();
         }
-        for (const char *name : {"moreSettings", "presentLecture", "exportLecture"}) {
+        for (const char *name : {"moreSettings", "presentButton", "addRun"}) {
             if (const auto *button = find<QWidget>(name);
                 button && button->isVisible() && button->visibleRegion().boundingRect() != button->rect())
                 faults << QStringLiteral("cut off: %1").arg(name);

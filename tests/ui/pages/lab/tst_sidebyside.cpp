@@ -1,11 +1,9 @@
 // Two kept runs on one clock.
-#include "pages/lab/presentation/runlist.h"
 #include "pages/lab/presentation/sidebyside.h"
 #include "ui/views/trace/tracereader.h"
 #include "ui/window/windowtest.h"
 #include "widgets/theme.h"
 
-#include <QListWidget>
 #include <QPushButton>
 
 using namespace retrylab;
@@ -25,25 +23,10 @@ class TestSideBySide : public QObject, private WindowTest
         Experiment experiment = LabTest::experiment(design, QString::fromLatin1(point));
         return keptOf(experiment);
     }
-    /// Opened as somebody's file.
-    void openRuns(const QList<SavedRun> &runs)
-    {
-        const QString path = m_folder->filePath("lecture.retrylab");
-        QVERIFY(saveRuns(runs, path));
-        m_window->openGiven(path);
-        QTRY_VERIFY(find<QListWidget>("runs") && list().count() == runs.size());
-    }
-    QListWidget &list() const { return *find<QListWidget>("runs"); }
-    void choose(int row, Qt::KeyboardModifiers modifiers = {})
-    {
-        QTest::mouseClick(list().viewport(), Qt::LeftButton, modifiers, list().visualItemRect(list().item(row)).center());
-    }
     void putSideBySide()
     {
-        choose(0);
-        choose(1, Qt::ControlModifier);
-        click<QPushButton>("sideBySideWanted");
-        QVERIFY(pair().isVisible() && !list().isVisible() && !find<TraceColumn>()->isVisible());
+        compareSavedRuns();
+        QVERIFY(pair().isVisible() && !find<TraceColumn>()->isVisible());
     }
     SideBySide &pair() const { return *find<SideBySide>(); }
     void key(Qt::Key which) { QTest::keyClick(QApplication::focusWidget(), which); }
@@ -85,7 +68,7 @@ private Q_SLOTS:
     void untilTheyPart()
     {
         open();
-        openRuns({killed(u"effect-first", "before-insert-record"), killed(u"effect-first", "before-reply")});
+        openSavedRuns({killed(u"effect-first", "before-insert-record"), killed(u"effect-first", "before-reply")});
         putSideBySide();
         const QString there = "First difference. A: killed before INSERT requests · B: INSERT requests";
         QCOMPARE(divergence(), there); // First all that there is.
@@ -128,14 +111,13 @@ private Q_SLOTS:
         trace(0).clickRow(0);
         QCOMPARE(position(), 1); // The request is sent.
         key(Qt::Key_Escape);
-        QVERIFY(!pair().isVisible() && list().isVisible() && find<TraceColumn>()->isVisible());
-        QCOMPARE(list().selectedItems().size(), 2);
+        QVERIFY(!pair().isVisible() && find<TraceColumn>()->isVisible());
     }
 
     void eachRunStandsUnderItsOwnHeading()
     {
         open();
-        openRuns({killed(u"effect-first", "before-insert-record"), killed(u"one-commit", "before-insert-record")});
+        openSavedRuns({killed(u"effect-first", "before-insert-record"), killed(u"one-commit", "before-insert-record")});
         putSideBySide();
         for (const int width : {1366, 1024}) {
             m_window->resize(width, 768);
@@ -162,7 +144,7 @@ private Q_SLOTS:
     void takenAlong()
     {
         open();
-        openRuns({killed(u"effect-first", "before-insert-record"), killed(u"one-commit", "before-insert-record")});
+        openSavedRuns({killed(u"effect-first", "before-insert-record"), killed(u"one-commit", "before-insert-record")});
         putSideBySide();
         QCOMPARE(divergence(), "First difference. A: SELECT requests · B: BEGIN IMMEDIATE");
         QStringList names;
@@ -172,22 +154,17 @@ private Q_SLOTS:
         const FigureContent content = m_window->view().figureContent();
         QCOMPARE(content.parts(), (QList{FigurePart::Timeline, FigurePart::Tables}));
         click<QPushButton>("endSideBySide");
-        QVERIFY(list().isVisible());
+        QVERIFY(find<TraceColumn>()->isVisible());
         QVERIFY(!m_window->view().figureContent().clock);
     }
 
-    /// By keys alone, and with the run that was made last.
+    /// With another run of the file, and with the run that was made last.
     void besideTheLiveRun()
     {
         open();
-        openRuns({killed(u"one-commit", "before-commit"), killed(u"one-commit", "before-commit")});
-        list().setFocus();
-        QTest::keyClick(&list(), Qt::Key_Home);
-        click<QPushButton>("sideBySideWanted"); // Nothing was run yet.
-        QVERIFY(find<QFrame>("messageBar")->findChild<QLabel *>()->text().contains("Select two runs"));
-        QTest::keyClick(&list(), Qt::Key_Down, Qt::ShiftModifier);
-        QCOMPARE(list().selectedItems().size(), 2);
-        QTest::keyClick(find<QPushButton>("sideBySideWanted"), Qt::Key_Space);
+        openSavedRuns({killed(u"one-commit", "before-commit"), killed(u"one-commit", "before-commit")});
+        QVERIFY(!find<QToolButton>("comparePrevious")->isVisible()); // Nothing was run yet.
+        putSideBySide();
         QCOMPARE(divergence(), "Identical at every step");
         const int end = position();
         key(Qt::Key_Left);
@@ -197,8 +174,9 @@ private Q_SLOTS:
         press("run"); // Which has the page for itself.
         settle();
         QVERIFY(!pair().isVisible() && find<TraceColumn>()->isVisible());
-        choose(0);
-        click<QPushButton>("sideBySideWanted");
+        QCOMPARE(find<SavedRunBar>()->currentRow(), -1);
+        QTest::keyClick(find<QComboBox>("savedRuns"), Qt::Key_Down);
+        click<QToolButton>("comparePrevious");
         QCOMPARE(divergence(), "Identical at every step");
     }
 
@@ -206,9 +184,7 @@ private Q_SLOTS:
     void beforeAClass()
     {
         open();
-        SavedRun early = killed(u"effect-first", "before-insert-record");
-        early.words = "Dead too early";
-        openRuns({early, killed(u"effect-first", "before-reply")});
+        openSavedRuns({killed(u"effect-first", "before-insert-record"), killed(u"effect-first", "before-reply")});
         putSideBySide();
         const int end = position();
         QTest::keyClick(m_window.get(), Qt::Key_F11);
@@ -234,7 +210,7 @@ private Q_SLOTS:
         QTest::keyClick(m_window.get(), Qt::Key_Escape); // The presentation's,
         QVERIFY(pair().isVisible() && !m_window->isFullScreen());
         QTest::keyClick(m_window.get(), Qt::Key_Escape); // and then this one's.
-        QVERIFY(!pair().isVisible() && list().isVisible());
+        QVERIFY(!pair().isVisible() && find<TraceColumn>()->isVisible());
     }
 
     /// Ten thousand events and more, of many clients and with mails.
@@ -247,7 +223,7 @@ private Q_SLOTS:
         QVERIFY2(one.recording.events.size() >= 10'000, qPrintable(QString::number(one.recording.events.size())));
         experiment.fault.place = FaultPlace::beforeStep(3);
         open();
-        openRuns({one, keptOf(experiment)});
+        openSavedRuns({one, keptOf(experiment)});
         putSideBySide();
         QVERIFY(divergence().startsWith("First difference."));
         const int end = position();

@@ -294,7 +294,7 @@ private Q_SLOTS:
         QCOMPARE(QVariant(exported.rows.constLast().mid(forMachines)).toStringList(),
                  find<LevelGridView>()->cellTexts().constLast());
         trigger("addToLecture");
-        QVERIFY(!m_window->view().lecture().isInLecture() && find<MessageBar>()->isVisible());
+        QVERIFY(!lecture().isOpen() && find<MessageBar>()->isVisible());
         const QString footnote = find<LevelGridView>()->footnote();
         QVERIFY2(footnote.contains("journal WAL") && footnote.contains("checkpoint"), qPrintable(footnote));
         showLabTab(TraceColumn::Trace);

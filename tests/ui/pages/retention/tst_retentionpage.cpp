@@ -1,5 +1,4 @@
 #include "export/partfigure.h"
-#include "pages/lab/presentation/runlist.h"
 #include "pages/retention/retentionband.h"
 #include "pages/retention/retentioncolumn.h"
 #include "pages/retention/retentionview.h"
@@ -78,7 +77,7 @@ private Q_SLOTS:
         for (const QLabel *label : page().findChildren<QLabel *>())
             QVERIFY(!label->text().contains("No effect was duplicated"));
         click<QAbstractButton>("addRetry");
-        QVERIFY(find<RunList>()->runs().constLast().recording.experiment == page().result().run.experiment);
+        QVERIFY(lecture().slides().constLast().recording.experiment == page().result().run.experiment);
     }
 
     void eachHandleMovesOnlyItself()

@@ -31,7 +31,7 @@ void prepareCaptionButton(QToolButton &button)
 
 } // namespace
 
-CaptionBar::CaptionBar(std::function<QStringList()> titles, QWidget *parent)
+CaptionBar::CaptionBar(QWidget *parent)
     : QWidget(parent), m_title(new FittedLabel), m_text(new FittedLabel), m_settings(new FittedLabel), m_buttons(new QWidget),
       m_toggles(new QWidget), m_grid(new QToolButton), m_previous(new QToolButton), m_place(new QToolButton),
       m_next(new QToolButton), m_exit(new QToolButton), m_menu(new QMenu(this)), m_skip(new QAction(this))
@@ -80,7 +80,7 @@ CaptionBar::CaptionBar(std::function<QStringList()> titles, QWidget *parent)
     connect(m_exit, &QToolButton::clicked, this, &CaptionBar::exitWanted);
     connect(m_previous, &QToolButton::clicked, this, [this] { Q_EMIT moveWanted(-1); });
     connect(m_next, &QToolButton::clicked, this, [this] { Q_EMIT moveWanted(1); });
-    connect(m_menu, &QMenu::aboutToShow, this, [this, titles = std::move(titles)] { fillMenu(titles()); });
+    connect(m_menu, &QMenu::aboutToShow, this, [this] { fillMenu(m_titles()); });
     refresh();
 }
 

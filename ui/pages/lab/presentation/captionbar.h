@@ -26,9 +26,10 @@ public:
         bool isVisible = false, isEnabled = false, isChecked = false;
     };
 
-    /// `titles` returns the entries of the jump menu.
-    explicit CaptionBar(std::function<QStringList()> titles, QWidget *parent = nullptr);
+    explicit CaptionBar(QWidget *parent = nullptr);
 
+    /// `titles` returns the entries of the jump menu.
+    void setJumpTitles(std::function<QStringList()> titles) { m_titles = std::move(titles); }
     void setText(const QString &text, bool isConclusion);
     void setTitle(const QString &title);
     void setSettings(const std::optional<Experiment> &experiment, const QStringList &interventions);
@@ -80,6 +81,7 @@ private:
     bool m_areControlsWanted = false, m_areControlsPinned = false;
     QWidget *m_buttons, *m_toggles;
     QToolButton *m_grid, *m_previous, *m_place, *m_next, *m_exit;
+    std::function<QStringList()> m_titles;
     QMenu *m_menu;
     QAction *m_skip;
     int m_index = -1, m_count = 0, m_presentedHeight = 0;

@@ -6,7 +6,7 @@
 
 namespace retrylab {
 
-class LectureStage;
+class LabLayout;
 class LabSession;
 class PlaybackModel;
 class SideBySide;
@@ -16,12 +16,12 @@ class ComparisonController : public QObject
 {
     Q_OBJECT
 public:
-    ComparisonController(const LabSession &session, PlaybackModel &playback, LectureStage &stage);
+    ComparisonController(const LabSession &session, PlaybackModel &playback, LabLayout &layout);
 
     /// The view while it is shown, otherwise nullptr.
     SideBySide *view() const;
-    /// A single run is compared with the live run, or with the one before that if it is the live run itself.
-    void compare(QList<SavedRun> runs);
+    /// Both runs must be traffic, or neither.
+    void compare(const SavedRun &first, const SavedRun &second);
     /// The last finished live run other than the one on the page, or null.
     const Recording *previousRun() const;
     void compareWithPrevious();
@@ -30,28 +30,24 @@ public:
     bool showsStep() const;
     /// The two runs in the view, as one step.
     const SavedRun &shownPair() const { return m_pair; }
-    bool isLiveRun(const Recording &run) const;
+    /// Whether the second of them has ended.
+    bool hasEnded() const { return m_hasEnded; }
     void end();
 
 Q_SIGNALS:
     void visibilityChanged();
     /// Two traffic runs are shown as one run with a baseline.
     void trafficPairWanted(const retrylab::Recording &pair);
-    /// The user has closed the view.
-    void closed();
-    void addWanted();
-    /// See SideBySide::moveWanted().
-    void moveWanted(int by);
-    void failed(const retrylab::Error &error);
 
 private:
     void showPair(const SavedRun &first, const SavedRun &second, bool isStep);
 
     const LabSession &m_session;
     PlaybackModel &m_playback;
-    LectureStage &m_stage;
+    LabLayout &m_layout;
     SideBySide *m_view = nullptr;
     SavedRun m_pair;
+    bool m_hasEnded = false;
     std::optional<Recording> m_latest;   ///< The live run, once it has ended.
     std::optional<Recording> m_previous; ///< The one that ended before it.
 };

@@ -2,8 +2,9 @@
 
 #include "model/history/timeline.h"
 #include "narration/keymoments.h"
-#include "pages/lab/presentation/lecturecontroller.h"
+#include "pages/lab/presentation/comparisoncontroller.h"
 #include "pages/lab/presentation/sidebyside.h"
+#include "pages/lab/state/labdriver.h"
 #include "pages/lab/state/playbackmodel.h"
 #include "pages/lab/state/predictioncontroller.h"
 #include "pages/lab/state/settingstracker.h"
@@ -17,11 +18,12 @@ namespace retrylab {
 namespace {
 constexpr int kWatchedPaceMs = 160, kWatchedTrafficPaceMs = 250, kHurriedPaceMs = 1;
 constexpr int kFrameMs = 80, kMaxFrames = 100;
+constexpr int kMaxAwaitedRequests = 200; ///< Longer traffic is meant to be stopped.
 }
 
-Presenter::Presenter(LabSession &session, PlaybackModel &playback, PredictionController &predictions, LectureController &lecture,
-                     const SettingsTracker &tracker, HeadlineBar &headline)
-    : m_session(session), m_playback(playback), m_predictions(predictions), m_lecture(lecture), m_tracker(tracker),
+Presenter::Presenter(LabSession &session, PlaybackModel &playback, PredictionController &predictions,
+                     const ComparisonController &comparisons, const SettingsTracker &tracker, HeadlineBar &headline)
+    : m_session(session), m_playback(playback), m_predictions(predictions), m_comparisons(comparisons), m_tracker(tracker),
       m_headline(headline)
 {
     connect(&session, &LabSession::timelineReset, this, [this] { m_drivesLiveRun = false; });
@@ -31,15 +33,6 @@ Presenter::Presenter(LabSession &session, PlaybackModel &playback, PredictionCon
         const bool isInterrupted = !m_playback.isAtEnd() || !m_playback.hasUnrevealed() || m_headline.isAsking();
         isInterrupted ? m_frames.stop() : revealFrame();
     });
-    connect(&lecture, &LectureController::moveWanted, this, [this](int by) { by > 0 ? next() : previous(); });
-    connect(
-        &lecture, &LectureController::improvised, this,
-        [this] {
-            if (isInWhatIf() && m_session.state() == LabSession::State::Paused && !m_session.isCatchingUp() &&
-                !m_headline.isAsking())
-                playToNext();
-        },
-        Qt::QueuedConnection);
     connect(&predictions, &PredictionController::continueSaved, this, &Presenter::revealNext);
     connect(&predictions, &PredictionController::continueLive, this, [this] {
         if (m_drivesLiveRun && m_playback.isPresenting())
@@ -67,7 +60,7 @@ QList<qsizetype> Presenter::keyMoments() const
 bool Presenter::next()
 {
     m_playback.setGridShown(false);
-    if (m_lecture.comparison() || m_lecture.showsText())
+    if (m_comparisons.view())
         return stepForward();
     const bool isUnderWay = m_playback.isLive() && m_session.state() != LabSession::State::Idle;
     m_drivesLiveRun = m_drivesLiveRun || isUnderWay;
@@ -82,12 +75,10 @@ bool Presenter::next()
         m_playback.seek(following == moments.end() ? m_playback.timeline().events().size() : *following);
     } else if (m_playback.hasUnrevealed()) {
         revealNext();
-    } else if (isUnderWay && (!isInWhatIf() || m_session.state() == LabSession::State::Running || m_playback.position() <= 1)) {
+    } else if (isUnderWay) {
         playToNext();
-    } else if (m_lecture.canReturn()) {
-        m_lecture.returnToLecture();
     } else {
-        return m_lecture.go(1);
+        return false;
     }
     return true;
 }
@@ -95,18 +86,13 @@ bool Presenter::next()
 bool Presenter::previous()
 {
     m_playback.setGridShown(false);
-    if (m_lecture.comparison() || m_lecture.showsText())
+    if (m_comparisons.view())
         return stepBack();
-    if (m_lecture.isAtStart() && (m_lecture.canReturn() || m_lecture.isWhatIf())) {
-        m_lecture.returnToLecture();
-        return true;
-    }
-    if (m_lecture.isAtStart())
-        return m_lecture.go(-1);
+    if (m_playback.position() <= 1)
+        return false;
     const QList<qsizetype> moments = keyMoments();
     const auto current = std::ranges::lower_bound(moments, m_playback.position());
     m_playback.seek(current == moments.begin() ? 1 : *std::prev(current));
-    m_lecture.repeatIfRewound();
     return true;
 }
 
@@ -114,17 +100,14 @@ bool Presenter::stepForward()
 {
     m_frames.stop();
     m_playback.setGridShown(false);
-    if (SideBySide *comparison = m_lecture.comparison()) {
+    if (SideBySide *comparison = m_comparisons.view()) {
         comparison->step(1);
-    } else if (m_lecture.showsText()) {
-        return m_lecture.go(1);
     } else if (!m_playback.isAtEnd()) {
         m_playback.step(1);
     } else if (m_playback.hasUnrevealed()) {
         m_playback.reveal([] { return true; });
     } else {
-        return m_playback.source() == PlaybackModel::Source::Saved ||
-               (m_lecture.isInLecture() && m_session.state() == LabSession::State::Idle);
+        return m_playback.source() == PlaybackModel::Source::Saved;
     }
     return true;
 }
@@ -132,16 +115,12 @@ bool Presenter::stepForward()
 bool Presenter::stepBack()
 {
     m_playback.setGridShown(false);
-    if (SideBySide *comparison = m_lecture.comparison())
+    if (SideBySide *comparison = m_comparisons.view())
         comparison->step(-1);
-    else if (m_lecture.showsText())
-        return m_lecture.go(-1);
     else if (m_playback.position() > 0)
         m_playback.step(-1);
     else
         return false;
-    if (!m_lecture.comparison())
-        m_lecture.repeatIfRewound();
     return true;
 }
 
@@ -170,17 +149,36 @@ void Presenter::revealFrame()
 
 bool Presenter::isInWhatIf() const
 {
-    return m_playback.isPresenting() && m_playback.isLive() && m_lecture.canReturn();
+    return m_playback.isLive() && m_playback.driver() && !m_playback.driver()->plannedRun();
+}
+
+/// A run that is too large to watch step by step is always hurried.
+int Presenter::paceFor(bool isWatched) const
+{
+    const Experiment &experiment = m_playback.live().experiment();
+    if (experiment.isTraffic())
+        return isWatched ? kWatchedTrafficPaceMs : int(Run::Unlimited);
+    return isWatched && experiment.plannedRequests() <= 2 ? kWatchedPaceMs : kHurriedPaceMs;
+}
+
+void Presenter::finishWhatIf()
+{
+    if (!isInWhatIf() || m_session.isCatchingUp() || m_headline.isAsking())
+        return;
+    m_playback.seek(m_playback.timeline().events().size());
+    if (m_session.state() == LabSession::State::Paused)
+        playToNext();
+    else // It would pause at the key moment to which the step was playing.
+        m_session.playUntil(paceFor(m_isAnimated), {});
 }
 
 void Presenter::playToNext()
 {
-    // A second press during the play hurries it, and so does a run too large to watch step by step.
+    const bool isFirstPress = m_session.state() == LabSession::State::Paused; // A second press hurries the run.
+    const int pace = paceFor(m_isAnimated && isFirstPress);
     const Experiment &experiment = m_playback.live().experiment();
-    const bool isFirstPress = m_isAnimated && m_session.state() == LabSession::State::Paused;
-    const int pace = experiment.isTraffic() ? (isFirstPress ? kWatchedTrafficPaceMs : int(Run::Unlimited))
-                     : isFirstPress && experiment.plannedRequests() <= 2 ? kWatchedPaceMs
-                                                                         : kHurriedPaceMs;
+    if (isInWhatIf() && !isFirstPress && experiment.isTraffic() && experiment.plannedRequests() > kMaxAwaitedRequests)
+        return m_session.stopTraffic();
     if (isInWhatIf())
         return m_session.playUntil(pace, {});
     const qsizetype seen = m_playback.live().events().size();

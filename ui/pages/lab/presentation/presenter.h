@@ -5,30 +5,31 @@
 
 namespace retrylab {
 
+class ComparisonController;
 class HeadlineBar;
 class LabSession;
-class LectureController;
 class PlaybackModel;
 class PredictionController;
 class SettingsTracker;
 
-/// Moves through a live or saved run, and from one run of a lecture to the next. Each function returns false if there is nowhere
-/// to go.
+/// Moves through a live run, a saved run or a comparison. Each function returns false if there is nowhere to go.
 class Presenter : public QObject
 {
     Q_OBJECT
 public:
-    Presenter(LabSession &session, PlaybackModel &playback, PredictionController &predictions, LectureController &lecture,
-              const SettingsTracker &tracker, HeadlineBar &headline);
+    Presenter(LabSession &session, PlaybackModel &playback, PredictionController &predictions,
+              const ComparisonController &comparisons, const SettingsTracker &tracker, HeadlineBar &headline);
 
     /// By one key moment, as a remote control does; see keyMomentsOf(). A live run plays on until it gets there.
-    /// If the user has changed a setting, next() starts a run with it instead. Within a lecture, such a what-if plays to its end,
-    /// and next() then returns to the lecture.
+    /// If the user has changed a setting, next() starts a run with it instead. Within a lecture, such a what-if plays to its end.
     bool next();
     bool previous();
     /// By one row of the trace, without running anything.
     bool stepForward();
     bool stepBack();
+
+    /// Lets a live run that has become a what-if play to its end.
+    void finishWhatIf();
 
     /// Call when a scenario's run is paused at its start.
     void noteScenarioReady(bool isAsking);
@@ -46,12 +47,13 @@ private:
     void revealNext();
     void revealFrame();
     void playToNext();
+    int paceFor(bool isWatched) const;
     bool isInWhatIf() const;
 
     LabSession &m_session;
     PlaybackModel &m_playback;
     PredictionController &m_predictions;
-    LectureController &m_lecture;
+    const ComparisonController &m_comparisons;
     const SettingsTracker &m_tracker;
     HeadlineBar &m_headline;
     QTimer m_frames{this};       ///< Plays recorded traffic.

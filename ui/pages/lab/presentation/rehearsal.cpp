@@ -1,6 +1,6 @@
 #include "pages/lab/presentation/rehearsal.h"
 
-#include "pages/lab/presentation/lecturecontroller.h"
+#include "pages/lab/state/labdriver.h"
 #include "pages/lab/state/playbackmodel.h"
 #include "simulation/engine/runexecutor.h"
 #include "views/timeline/requestscene.h"
@@ -31,8 +31,8 @@ qsizetype expectedRequestsOf(const Recording &run)
 } // namespace
 
 // Without a temporary folder, the run is merely laid out as it grows.
-Rehearsal::Rehearsal(const QString &workerProgram, const PlaybackModel &playback, const LectureController &lecture)
-    : m_playback(playback), m_lecture(lecture), m_runner(workerProgram, [this](const Error &) { expect({}); })
+Rehearsal::Rehearsal(const QString &workerProgram, const PlaybackModel &playback)
+    : m_playback(playback), m_runner(workerProgram, [this](const Error &) { expect({}); })
 {
     connect(&playback, &PlaybackModel::timelineReplaced, this, &Rehearsal::update);
 }
@@ -44,7 +44,8 @@ void Rehearsal::update()
         return expect({});
     if (!m_playback.isLive() || m_playback.timeline().latest().hasEnded())
         return expect(m_playback.recording({}));
-    Recording step = m_lecture.currentStep() ? m_lecture.currentStep()->recording : Recording();
+    const Recording *planned = m_playback.driver() ? m_playback.driver()->plannedRun() : nullptr;
+    Recording step = planned ? *planned : Recording();
     step.experiment.emptyFirst = experiment.emptyFirst;
     if (step.experiment == experiment)
         return expect(step);

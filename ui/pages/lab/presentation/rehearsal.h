@@ -7,7 +7,6 @@
 
 namespace retrylab {
 
-class LectureController;
 class PlaybackModel;
 
 /// Finds out how a presented run will go, so that the panels can reserve its room. A recording tells that, and so does the
@@ -16,7 +15,7 @@ class Rehearsal : public QObject
 {
     Q_OBJECT
 public:
-    Rehearsal(const QString &workerProgram, const PlaybackModel &playback, const LectureController &lecture);
+    Rehearsal(const QString &workerProgram, const PlaybackModel &playback);
 
     /// Call when a presentation starts or ends.
     void update();
@@ -32,7 +31,6 @@ private:
     void expect(const Recording &run);
 
     const PlaybackModel &m_playback;
-    const LectureController &m_lecture;
     ScratchRunner m_runner;
     bool m_isRunning = false, m_hasExpectation = false;
 };

@@ -29,8 +29,8 @@ constexpr int kPairTablesHeight = 7;    ///< Title, header and three rows, so th
 
 SideBySide::SideBySide(QWidget *parent)
     : QWidget(parent), m_runs(new QHBoxLayout), m_runControlsPlace(new QHBoxLayout), m_difference(new FittedLabel),
-      m_rewind(new RunSlider("rewindBoth", [this](int moment) { return describeColumn(moment); })), m_add(new QPushButton),
-      m_back(new QPushButton), m_escape(new QShortcut(Qt::Key_Escape, this))
+      m_rewind(new RunSlider("rewindBoth", [this](int moment) { return describeColumn(moment); })), m_back(new QPushButton),
+      m_escape(new QShortcut(Qt::Key_Escape, this))
 {
     setObjectName(QStringLiteral("sideBySide"));
     m_runs->setSpacing(8);
@@ -39,7 +39,6 @@ SideBySide::SideBySide(QWidget *parent)
     auto *rewind = new QHBoxLayout;
     rewind->addWidget(m_rewind, 1);
     rewind->addLayout(m_runControlsPlace);
-    rewind->addWidget(m_add);
     rewind->addWidget(m_back);
     auto *layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
@@ -52,10 +51,8 @@ SideBySide::SideBySide(QWidget *parent)
     bold.setBold(true);
     m_difference->setFont(bold);
     m_difference->setObjectName(QStringLiteral("firstDifference"));
-    m_add->setObjectName(QStringLiteral("addComparison"));
     m_back->setObjectName(QStringLiteral("endSideBySide"));
     connect(m_rewind, &QSlider::valueChanged, this, [this](int moment) { showMoment(moment + 1); });
-    connect(m_add, &QPushButton::clicked, this, &SideBySide::addWanted);
     connect(m_back, &QPushButton::clicked, this, &SideBySide::closed);
     connect(m_escape, &QShortcut::activated, this, &SideBySide::closed);
     retranslate();
@@ -96,7 +93,7 @@ void SideBySide::setRuns(const SavedRun &a, const SavedRun &b, bool isStep)
     m_columns = m_presenting && !isStep ? 1 : m_alignment.columnCount();
     fit();
     showMoment(m_columns);
-    if (!isStep)
+    if (!isStep || !m_presenting)
         m_rewind->setFocus();
 }
 
@@ -113,10 +110,7 @@ void SideBySide::setPresenting(bool presenting)
 
 void SideBySide::step(int by)
 {
-    if (m_isStep && m_presenting)
-        Q_EMIT moveWanted(by);
-    else
-        showMoment(m_columns + by);
+    showMoment(m_columns + by);
 }
 
 void SideBySide::showMoment(int columns)
@@ -194,7 +188,6 @@ void SideBySide::fit()
     const int line = fontMetrics().height(), head = std::clamp(window()->height() / 14, 44, 110);
     const bool isStacked = width() < kMinSideBySideWidth * line && !m_presenting;
     m_runs->setDirection(isStacked ? QBoxLayout::TopToBottom : QBoxLayout::LeftToRight);
-    m_add->setVisible(!m_isStep && !m_presenting);
     m_back->setVisible(!m_isStep || !m_presenting);
     m_rewind->setVisible(!m_isStep || !m_presenting);
     for (FittedLabel *label : {m_sides[0].name, m_sides[1].name, m_difference}) {
@@ -218,8 +211,6 @@ void SideBySide::resizeEvent(QResizeEvent *event)
 
 void SideBySide::retranslate()
 {
-    m_add->setText(tr("Add to lecture"));
-    m_add->setToolTip(tr("Add this comparison to the lecture as one step"));
     m_back->setText(tr("Back"));
     m_back->setToolTip(tr("Return to viewing one run at a time"));
     if (m_alignment.columnCount() > 0)

@@ -39,9 +39,6 @@ public:
 
 Q_SIGNALS:
     void closed();
-    void addWanted();
-    /// A presented step is a single picture, so step() asks to leave it.
-    void moveWanted(int by);
 
 protected:
     void changeEvent(QEvent *event) override;
@@ -68,7 +65,7 @@ private:
     QBoxLayout *m_runs, *m_runControlsPlace;
     FittedLabel *m_difference;
     RunSlider *m_rewind;
-    QPushButton *m_add, *m_back;
+    QPushButton *m_back;
     QShortcut *m_escape;
     bool m_presenting = false;
     bool m_isStep = false;

@@ -15,7 +15,8 @@ void ScenarioMenu::fill()
 {
     clear();
     qDeleteAll(findChildren<QMenu *>(Qt::FindDirectChildrenOnly));
-    addAction(tr("Present the chapter"), this, &ScenarioMenu::chapterWanted)->setObjectName(QStringLiteral("scenarioLecture"));
+    addAction(tr("Present the supplied lecture"), this, &ScenarioMenu::lectureWanted)
+        ->setObjectName(QStringLiteral("scenarioLecture"));
     if (m_current)
         addAction(tr("Restore my settings"), this, &ScenarioMenu::ownSettingsWanted)
             ->setObjectName(QStringLiteral("leaveScenario"));

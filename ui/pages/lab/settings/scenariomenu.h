@@ -18,7 +18,7 @@ public:
 
 Q_SIGNALS:
     void picked(const retrylab::Scenario &scenario);
-    void chapterWanted();
+    void lectureWanted();
     void ownSettingsWanted();
 
 private:

@@ -10,6 +10,8 @@
 
 namespace retrylab {
 
+class LabDriver;
+
 /// The subject of the lab page, the run that it shows, and the position in that run. Panels subscribe to the signals; there are
 /// no widgets here.
 ///
@@ -58,6 +60,9 @@ public:
     /// The same, and false until the run's first event. It does not depend on the position.
     bool hasRun() const { return isOfRun() && !timeline().events().isEmpty(); }
 
+    /// Whether a run has ended, and the position is at that end.
+    bool showsEnd() const { return hasRun() && timeline().latest().hasEnded() && m_isAtEnd && !hasUnrevealed(); }
+
     /// Each of these switches the source and moves to its end.
     void showLive();
     /// With `fromStart`, only the first `revealed` events are shown, and reveal() adds the others.
@@ -98,6 +103,9 @@ public:
 
     bool isPresenting() const { return m_isPresenting; }
     void setPresenting(bool presenting);
+    /// Null unless a lecture is being presented.
+    LabDriver *driver() const { return m_driver; }
+    void setDriver(LabDriver *driver) { m_driver = driver; }
 
 Q_SIGNALS:
     /// Emitted by every showLive() before anything changes, even if the source is already live.
@@ -131,6 +139,7 @@ private:
     bool m_showsGrid = false;
     PageSubject m_announcedSubject = PageSubject::LiveRun;
     bool m_isPresenting = false;
+    LabDriver *m_driver = nullptr;
     QTimer m_replay{this};
     int m_selectedClient = -1;
     int m_selectedRequest = -1;

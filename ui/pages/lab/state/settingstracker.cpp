@@ -3,6 +3,8 @@
 #include "pages/lab/state/experimentmodel.h"
 #include "pages/lab/state/playbackmodel.h"
 
+#include <algorithm>
+
 namespace retrylab {
 
 SettingsTracker::SettingsTracker(const ExperimentModel &settings, const PlaybackModel &playback)
@@ -15,20 +17,30 @@ SettingsTracker::SettingsTracker(const ExperimentModel &settings, const Playback
 
 bool SettingsTracker::differFromShownRun() const
 {
-    using Source = PlaybackModel::Source;
-    const Source source = m_playback.source();
-    const auto relevant = [source](Experiment e) {
-        e.emptyFirst = false;
-        e.madeFor.clear();
-        e.cutOutcome = 0;
-        if (source == Source::Live) {
-            e.request = {};     // The user may be typing the request for a retry in the same run.
-            e.messages = false; // Manual delivery may have been switched on during the run.
-        }
-        return e;
-    };
+    if (!m_playback.isOfRun())
+        return false;
     const Experiment &run = m_playback.timeline().experiment();
-    return m_playback.isOfRun() && relevant(m_settings.current()) != relevant(run);
+    Experiment next = m_settings.current();
+    next.emptyFirst = run.emptyFirst;
+    next.madeFor = run.madeFor;
+    next.cutOutcome = run.cutOutcome;
+    if (!m_playback.isLive())
+        return next != run;
+    // The user may be typing the request for a retry in the same run, or may have switched on manual delivery during it. In a
+    // lecture, such a change is a what-if until it has been used.
+    const bool isInLecture = m_playback.driver() != nullptr;
+    if (next.request != run.request && (!isInLecture || wasSent(next.request)))
+        next.request = run.request;
+    if (!isInLecture || run.messages)
+        next.messages = run.messages;
+    return next != run;
+}
+
+bool SettingsTracker::wasSent(const Request &request) const
+{
+    return std::ranges::any_of(m_playback.timeline().events(), [&request](const Event &event) {
+        return event.kind == EventKind::RequestSent && *event.request == request;
+    });
 }
 
 } // namespace retrylab

@@ -22,6 +22,8 @@ public:
     bool hasUntriedEdit() const { return m_isEdited && differFromShownRun(); }
 
 private:
+    bool wasSent(const Request &request) const;
+
     const ExperimentModel &m_settings;
     const PlaybackModel &m_playback;
     bool m_isEdited = false;

@@ -1,4 +1,4 @@
-#include "pages/lab/presentation/commitslide.h"
+#include "pages/lecture/presenting/commitslide.h"
 
 #include "views/durability/commitpicture.h"
 

@@ -1,7 +1,7 @@
-#include "pages/lab/presentation/textslideview.h"
+#include "pages/lecture/presenting/textslideview.h"
 
 #include "export/lecture/slide.h"
-#include "pages/lab/presentation/slidebody.h"
+#include "pages/lecture/presenting/slidebody.h"
 #include "widgets/fittedlabel.h"
 #include "widgets/screenreader.h"
 

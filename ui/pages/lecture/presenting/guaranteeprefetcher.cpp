@@ -1,4 +1,4 @@
-#include "pages/lab/presentation/guaranteeprefetcher.h"
+#include "pages/lecture/presenting/guaranteeprefetcher.h"
 
 namespace retrylab {
 

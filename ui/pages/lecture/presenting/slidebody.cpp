@@ -1,4 +1,4 @@
-#include "pages/lab/presentation/slidebody.h"
+#include "pages/lecture/presenting/slidebody.h"
 
 #include "export/lecture/slide.h"
 

@@ -1,4 +1,4 @@
-#include "pages/lab/presentation/stepanswer.h"
+#include "pages/lecture/presenting/stepanswer.h"
 
 #include "export/lecture/slideanswer.h"
 

@@ -1,0 +1,398 @@
+#include "pages/lecture/presenting/presentation.h"
+
+#include "export/lecture/scenario.h"
+#include "export/lecture/slideanswer.h"
+#include "model/history/runfacts.h"
+#include "pages/lab/presentation/captionbar.h"
+#include "support/i18n/language.h"
+#include "views/timeline/timelineview.h"
+
+#include <utility>
+
+namespace retrylab {
+
+Presentation::Presentation(LabView &lab) : m_lab(lab.parts()), m_textSlides(m_lab.layout, m_lab.session.workerProgram())
+{
+    connect(&m_textSlides, &TextSlides::counterexampleChosen, &lab, &LabView::playCounterexample);
+    CaptionBar &caption = m_lab.layout.caption();
+    caption.setJumpTitles([this] {
+        QStringList titles;
+        for (const SavedRun &each : std::as_const(m_slides))
+            titles << markedTitle(slideTitle(each), slideOptions(each));
+        return titles;
+    });
+    connect(&caption, &CaptionBar::moveWanted, this, &Presentation::turnPage);
+    connect(&caption, &CaptionBar::jumpWanted, this, &Presentation::jumpTo);
+    followLab();
+}
+
+void Presentation::followLab()
+{
+    connect(&m_lab.playback, &PlaybackModel::momentChanged, this, &Presentation::showMoment);
+    connect(&m_lab.comparisons, &ComparisonController::visibilityChanged, this, &Presentation::showMoment);
+    connect(&m_lab.settings, &ExperimentModel::edited, this, [this] {
+        m_isEdited = true;
+        m_canResume = false;
+        showMoment();
+    });
+    connect(&m_lab.settings, &ExperimentModel::originChanged, this, [this] { m_hasLentSettings = m_canResume = false; });
+    connect(&m_lab.playback, &PlaybackModel::timelineReplaced, this, [this] { m_canResume = false; });
+    connect(&m_lab.playback, &PlaybackModel::aboutToShowLive, this, [this] {
+        if (m_state == State::Recorded)
+            leaveSlide();
+    });
+    connect(&m_lab.session, &LabSession::aboutToResetTimeline, this, [this] { m_whatIf = {}; });
+    connect(&m_lab.session, &LabSession::timelineReset, this, &Presentation::noteNewLiveRun);
+    connect(&m_lab.predictions, &PredictionController::answered, this, [this](const Prediction &prediction) {
+        if (isActive() && !isWhatIf())
+            m_answer.record(prediction);
+    });
+    // Queued, so that the page has the new events and the new state.
+    connect(&m_lab.session, &LabSession::stateChanged, this, &Presentation::askIfDue, Qt::QueuedConnection);
+    connect(&m_lab.scenarios, &ScenarioController::ready, this, &Presentation::askIfDue);
+    connect(&m_lab.playback, &PlaybackModel::eventsAdded, this,
+            [this] { m_lab.playback.isLive() ? noteManualActions() : askIfDue(); });
+}
+
+void Presentation::start(const QList<SavedRun> &slides, int row)
+{
+    m_slides = slides;
+    m_row = row;
+    m_state = State::WhatIf; // Until the Lab has the slide.
+    m_texts.reset();
+    m_lab.playback.setDriver(this);
+    m_lab.layout.setHasSlides(true);
+    jumpTo(row);
+}
+
+void Presentation::resume()
+{
+    m_lab.playback.setDriver(this);
+    m_lab.layout.setHasSlides(true);
+    noteManualActions();
+    m_lab.playback.refresh();
+    askIfDue();
+}
+
+void Presentation::pause()
+{
+    const bool wasText = showsText();
+    m_lab.playback.setDriver(nullptr);
+    m_lab.layout.setHasSlides(false);
+    if (wasText)
+        m_lab.playback.showLive();
+    m_canResume = !wasText;
+}
+
+void Presentation::discard()
+{
+    m_slides.clear();
+    m_canResume = false;
+    leaveSlide();
+    if (!std::exchange(m_hasLentSettings, false))
+        return;
+    m_lab.scenarios.abandon();
+    m_lab.playback.showLive();
+}
+
+const Slide &Presentation::texts()
+{
+    if (!m_texts || m_texts->first != Language::current())
+        m_texts.emplace(Language::current(), slideOf(slide()));
+    return m_texts->second;
+}
+
+bool Presentation::hasPendingEdit() const
+{
+    return m_state == State::Starting ? m_isEdited : m_lab.tracker.hasUntriedEdit();
+}
+
+bool Presentation::isAtStart() const
+{
+    return m_lab.playback.position() <= 1 || m_state == State::Starting;
+}
+
+const Recording *Presentation::plannedRun() const
+{
+    return m_state == State::WhatIf ? nullptr : &slide().recording;
+}
+
+std::optional<Prediction> Presentation::prediction() const
+{
+    return !isWhatIf() && m_lab.predictions.isEnabled() ? m_answer.prediction() : std::nullopt;
+}
+
+/// A live run may end differently from its recording, for example in a race.
+bool Presentation::hasReachedConclusion() const
+{
+    if (isWhatIf() || m_state == State::Starting || !m_lab.playback.showsEnd())
+        return false;
+    if (m_state == State::Recorded)
+        return true;
+    const Moment &end = m_lab.playback.timeline().latest();
+    const Scenario *scenario = scenarioOf(slide());
+    return scenario ? scenario->holdsFor(end) : haveSameResult(end, endOf(slide().recording));
+}
+
+void Presentation::noteNewLiveRun()
+{
+    const bool hasStarted = m_state == State::Starting && m_lab.scenarios.isRequestedRun();
+    if (hasStarted && !m_isEdited)
+        m_state = State::Live;
+    else if (hasStarted || m_state == State::Live)
+        leaveSlide();
+    showMoment();
+}
+
+/// It comes before the page shows the new events, so m_position is still one of the slide's own run.
+void Presentation::noteManualActions()
+{
+    if (!isActive() || (m_state != State::Live && m_state != State::WhatIf))
+        return;
+    const WhatIfLog::News news = m_whatIf.update(m_lab.playback.live());
+    if (news.hasFirstAction) {
+        m_lab.predictions.forgetAnswer();
+        leaveSlide();
+        QMetaObject::invokeMethod(&m_lab.presenter, &Presenter::finishWhatIf, Qt::QueuedConnection);
+    }
+    const bool showsOtherOutcome = m_lab.playback.live().experiment().cutOutcome != 0 || m_lab.session.isCatchingUp();
+    if (news.hasLostPower && m_state == State::WhatIf &&
+        !showsOtherOutcome) { // The storage layers need the room of the controls.
+        QMetaObject::invokeMethod(
+            this, [this] { m_lab.toggles.setOpen(PanelToggles::WhatIf, false); }, Qt::QueuedConnection);
+    }
+}
+
+void Presentation::leaveSlide()
+{
+    m_lab.playback.setStepBaseline(std::nullopt);
+    m_state = State::WhatIf;
+}
+
+/// `position` is the number of events to show, or kWholeRun.
+void Presentation::showSlide(int row, qsizetype position)
+{
+    m_row = row;
+    m_texts.reset();
+    m_isEdited = false;
+    m_state = State::Starting;
+    m_hasAsked = true; // Until the Lab has this run.
+    const Slide shown = texts();
+    const Recording &run = slide().recording;
+    m_answer.setStep(row, slide(), shown);
+    m_position = position == kWholeRun ? run.events.size() : position;
+    const Scenario *scenario = scenarioOf(slide());
+    const bool runsLive = !slide().isText() && shown.options.runsLive && position == 1 && !m_lab.session.file().isEmpty() &&
+                          (scenario || canRunLive(run));
+    if (runsLive) {
+        m_lab.playback.setStepBaseline(run.baseline);
+        m_lab.playback.showLive();
+    }
+    if (!slide().isText()) {
+        m_lab.scenarios.select(experimentToRepeat(run), scenario, shown.options.question);
+        m_hasLentSettings = true;
+    }
+    if (runsLive) {
+        m_lab.scenarios.restart(false);
+    } else {
+        m_state = State::Recorded;
+        m_lab.playback.showSaved(run, true, m_position); // A text slide has an empty run, on which no action works.
+    }
+    m_hasAsked = position == kWholeRun || position > shown.askedAt;
+    askIfDue();
+    if (position == kWholeRun)
+        showKeptView();
+}
+
+/// Shows the slide's comparison or selected request. Returns false if it has none, or that is already shown.
+bool Presentation::showKeptView()
+{
+    if (slide().isText() || m_lab.comparisons.view())
+        return false;
+    m_lab.comparisons.showStep(slide());
+    return m_lab.comparisons.view() ||
+           (slide().options && m_lab.timeline.openedRequest() < 0 && m_lab.timeline.pickRequest(slide().options->request));
+}
+
+/// Starts the next slide (1), or shows the end of the previous one (-1). Returns false if there is none.
+bool Presentation::go(int by)
+{
+    const bool skipsOptional = m_lab.layout.caption().skipsOptionalSteps();
+    for (int row = m_row + by; row >= 0 && row < m_slides.size(); row += by) {
+        if (skipsOptional && slideOptions(m_slides[row]).isOptional)
+            continue;
+        showSlide(row, by > 0 ? 1 : kWholeRun);
+        return true;
+    }
+    return false;
+}
+
+bool Presentation::turnPage(int by)
+{
+    if (showsText())
+        return go(by);
+    if (!m_lab.comparisons.view())
+        return by > 0 ? next() : previous();
+    if (by > 0)
+        return go(1);
+    m_lab.comparisons.end();
+    return true;
+}
+
+bool Presentation::next()
+{
+    if (m_lab.presenter.next())
+        return true;
+    if (m_state != State::WhatIf)
+        return showKeptView() || go(1);
+    showSlide(m_row, m_position);
+    return true;
+}
+
+bool Presentation::previous()
+{
+    if (hasPendingEdit() || (m_state == State::WhatIf && isAtStart())) {
+        showSlide(m_row, m_position);
+        return true;
+    }
+    if (isAtStart())
+        return go(-1);
+    m_lab.presenter.previous();
+    repeatIfRewound();
+    return true;
+}
+
+bool Presentation::stepRow(int by)
+{
+    if (showsText() || m_lab.comparisons.view()) {
+        turnPage(by);
+        return true;
+    }
+    if (by > 0) // At the end of a slide, Step must not start a new run.
+        return m_lab.presenter.stepForward() || (m_state != State::WhatIf && m_lab.session.state() == LabSession::State::Idle);
+    const bool hasMoved = m_lab.presenter.stepBack();
+    repeatIfRewound();
+    return hasMoved;
+}
+
+/// At the start of a slide, or at its question, the slide begins again from there.
+void Presentation::repeatIfRewound()
+{
+    if (isWhatIf() || m_state == State::Starting)
+        return;
+    const qsizetype position = std::max<qsizetype>(1, m_lab.playback.position());
+    if (position != m_lab.playback.timeline().events().size() && (position == 1 || position == texts().askedAt))
+        showSlide(m_row, position);
+}
+
+void Presentation::askIfDue()
+{
+    if (!isActive() || m_hasAsked || showsText() || (m_state != State::Live && m_state != State::Recorded))
+        return;
+    if (m_state == State::Live && m_lab.session.state() != LabSession::State::Paused)
+        return;
+    const Slide shown = texts();
+    const Timeline &run = m_lab.playback.timeline();
+    if (!shown.prediction || run.events().size() < shown.askedAt)
+        return;
+    m_hasAsked = true;
+    // A presenter who has run past the moment must not get the question after the crash.
+    if (run.events().size() == shown.askedAt || (shown.askedAt > 1 && !run.latest().kill()))
+        m_lab.predictions.ask(*shown.prediction);
+}
+
+void Presentation::showMoment()
+{
+    if (!isActive())
+        return;
+    if (m_state == State::Live || m_state == State::Recorded)
+        m_position = m_lab.playback.showsEnd() ? slide().recording.events.size()
+                                               : std::max<qsizetype>(1, m_lab.playback.position());
+    if (showsText())
+        m_textSlides.show(slide(), m_row == 0);
+    const Slide shown = isWhatIf() ? whatIfTexts() : texts();
+    m_lab.layout.setView(view(), panels());
+    showCaption(showsText() ? Slide() : shown);
+    m_lab.layout.setHeader(header(shown));
+}
+
+LabLayout::View Presentation::view() const
+{
+    if (showsText())
+        return LabLayout::View::Text;
+    if (m_lab.comparisons.view())
+        return LabLayout::View::None;
+    return isAtStart() || !m_lab.playback.isOfRun() ? LabLayout::View::Question : LabLayout::View::Run;
+}
+
+LabLayout::Header Presentation::header(const Slide &shown) const
+{
+    if (isWhatIf() && !m_lab.comparisons.view())
+        return LabLayout::Header::WhatIf;
+    if (view() != LabLayout::View::Run || m_lab.playback.subject() == PageSubject::Grid)
+        return LabLayout::Header::Full;
+    const bool lacksConclusion = m_lab.playback.showsEnd() && (shown.conclusion.isEmpty() || !hasReachedConclusion());
+    return m_lab.predictions.visibleQuestion() || lacksConclusion ? LabLayout::Header::Headline : LabLayout::Header::Sentence;
+}
+
+/// A what-if keeps the question and the storage layers of its slide.
+SlideOptions Presentation::panels()
+{
+    const Experiment &experiment = m_lab.playback.timeline().experiment();
+    const SlideOptions &planned = texts().options;
+    SlideOptions options = m_state == State::WhatIf ? SlideOptions{.question = planned.question} : planned;
+    options.showsStorage = false; // The user can close the layers, so the layout decides whether they replace the tables.
+    options.showsTables = showsTables(options, experiment);
+    options.showsStorage = planned.showsStorage || (m_state == State::WhatIf && experiment.fault.cutsPower());
+    return options;
+}
+
+/// What differs from the slide, and what Page Down does.
+Slide Presentation::whatIfTexts() const
+{
+    const bool isPending = hasPendingEdit();
+    QStringList parts;
+    if (!slide().isText() && m_lab.playback.isOfRun()) {
+        parts = WhatIfLog::changes(slide().recording.experiment,
+                                   isPending ? m_lab.settings.current() : m_lab.playback.timeline().experiment());
+    }
+    if (!isPending && m_lab.playback.isLive())
+        parts << m_whatIf.actionsText();
+    parts.removeAll(QString());
+    const QString title = parts.isEmpty() && !isPending ? CaptionBar::tr("Outside the lecture") : CaptionBar::tr("What if?");
+    if (isPending)
+        parts << CaptionBar::tr("Page Down runs it.");
+    else if (m_lab.session.state() == LabSession::State::Idle && m_lab.playback.isAtEnd())
+        parts << CaptionBar::tr("Page Down returns to the lecture.");
+    else if (!m_lab.predictions.isAsking())
+        parts << CaptionBar::tr("Page Down goes on to its result.");
+    return {title, parts.join(u"  ·  "), {}};
+}
+
+void Presentation::showCaption(const Slide &shown)
+{
+    const PlaybackModel &playback = m_lab.playback;
+    const bool isAnswered = hasReachedConclusion(), isConcluded = isAnswered && !shown.conclusion.isEmpty();
+    const bool isAfterCrash = prediction() && m_state != State::Starting && m_answer.isAnsweredByCrash(playback.position());
+    QString title = markedTitle(shown.title, shown.options);
+    if (isAnswered && !shown.answerTitle.isEmpty())
+        title = shown.answerTitle;
+    else if (isAfterCrash)
+        title = crashRowsSentence(playback.moment());
+
+    std::optional<Experiment> settings;
+    if (!showsText() && !m_lab.comparisons.view()) {
+        const bool hasManualKill = m_state == State::Recorded && !shown.interventions.isEmpty();
+        settings = hasManualKill ? settingsAsRun(slide().recording) : playback.timeline().experiment();
+    }
+    CaptionBar &caption = m_lab.layout.caption();
+    caption.setText(isConcluded ? shown.fullConclusion() : shown.caption, isConcluded);
+    caption.setAnswer(isAfterCrash || (isConcluded && prediction()) ? m_answer.contentAt(playback.moment())
+                                                                    : AnswerRow::Content());
+    caption.setTitle(title);
+    caption.setSettings(settings, shown.interventions);
+    caption.setPlace(m_state == State::WhatIf ? -1 : m_row, int(m_slides.size()));
+    caption.show();
+}
+
+} // namespace retrylab

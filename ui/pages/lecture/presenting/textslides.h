@@ -1,0 +1,39 @@
+#pragma once
+
+#include "export/runfile/runfile.h"
+
+#include <QObject>
+
+class QWidget;
+
+namespace retrylab {
+
+class CommitSlide;
+class GuaranteePanel;
+class LabLayout;
+class TextSlideView;
+
+/// Fills the presented Lab with a slide that has no run. Its view and each kind of picture are created on first use.
+class TextSlides : public QObject
+{
+    Q_OBJECT
+public:
+    TextSlides(LabLayout &layout, QString workerProgram);
+
+    void show(const SavedRun &slide, bool isFirst);
+
+Q_SIGNALS:
+    /// A failure was clicked in the table of guarantees.
+    void counterexampleChosen(const retrylab::Experiment &experiment);
+
+private:
+    QWidget *pictureOf(const SavedRun &slide);
+
+    LabLayout &m_layout;
+    QString m_workerProgram;
+    TextSlideView *m_view = nullptr;
+    GuaranteePanel *m_guarantees = nullptr;
+    CommitSlide *m_commit = nullptr;
+};
+
+} // namespace retrylab

@@ -1,0 +1,209 @@
+#include "window/lectureworkflow.h"
+
+#include "pages/lab/savedrunbar.h"
+#include "pages/lecture/document/lecturedocument.h"
+#include "pages/lecture/presenting/guaranteeprefetcher.h"
+#include "pages/lecture/presenting/presentation.h"
+#include "pages/lecture/runchangebar.h"
+#include "window/files/lecturefile.h"
+#include "window/lecturemenu.h"
+#include "window/messagebar.h"
+#include "window/pagerouter.h"
+#include "window/pages.h"
+
+#include <QFileInfo>
+
+#include <algorithm>
+
+namespace retrylab {
+
+LectureWorkflow::LectureWorkflow(PageRouter &router, RunFiles &files, LectureMenu &menu, MessageBar &messages,
+                                 QString workerProgram)
+    : m_router(router), m_files(files), m_document(files.lecture().document()), m_menu(menu), m_messages(messages),
+      m_workerProgram(std::move(workerProgram))
+{
+    router.setLectureMaker([this] {
+        auto *page = new LectureView(m_document, m_workerProgram, m_menu.pageServices());
+        connectPage(page);
+        return page;
+    });
+    connect(&router, &PageRouter::addToLectureWanted, this, &LectureWorkflow::addShownRun);
+    connect(&router, &PageRouter::labCreated, this, [this](LabView *lab) {
+        connect(lab, &LabView::suppliedLectureWanted, this, [this] { m_menu.openSupplied(true); });
+        connect(lab, &LabView::savedRunsEditWanted, this, [this] { editFile(m_savedRuns); });
+    });
+    connect(&m_document, &LectureDocument::replaced, this, &LectureWorkflow::noteReplaced);
+    connect(&menu, &LectureMenu::addWanted, this, &LectureWorkflow::addShownRun);
+    connect(&menu, &LectureMenu::fileWanted, this,
+            [this] { m_files.choose(tr("Open a lecture"), [this](const RunFiles::Contents &file) { editFile(file); }); });
+    connect(&menu, &LectureMenu::newWanted, this, [this] {
+        m_files.lecture().closeThen([this] {
+            showLecture({{SavedRun()}, {}, {}});
+            m_router.lecture().focusTitle();
+        });
+    });
+    connect(&menu, &LectureMenu::suppliedReady, this, [this](const QList<SavedRun> &slides, bool presents) {
+        m_document.open(slides);
+        m_document.setName(lectureTitle(slides));
+        presents ? presentLecture(false) : m_router.showPage(PageRouter::Page::Lecture);
+    });
+}
+
+LectureWorkflow::~LectureWorkflow()
+{
+    if (m_presentation && m_presentation->isActive()) // The Lab outlives its driver.
+        m_presentation->pause();
+}
+
+void LectureWorkflow::connectPage(LectureView *page)
+{
+    connect(page, &LectureView::presentationWanted, this, [this] { presentLecture(true); });
+    connect(page, &LectureView::runChangeWanted, this, &LectureWorkflow::changeRun);
+    connect(page, &LectureView::newRunWanted, this, [this] {
+        m_router.showPage(PageRouter::Page::Lab);
+        m_messages.hint(tr("Run an experiment or an example to its end, and then click “Add to lecture”."));
+    });
+    connect(page, &LectureView::importWanted, this, [this] {
+        m_files.choose(tr("Add slides from a file"),
+                       [this](const RunFiles::Contents &file) { m_document.insert(m_document.currentRow() + 1, file.runs); });
+    });
+}
+
+void LectureWorkflow::noteReplaced()
+{
+    if (m_presented == Presented::Lecture) {
+        pausePresentation();
+        m_presented = Presented::Nothing;
+        Q_EMIT projectorWanted(false);
+    }
+    if (std::exchange(m_presentedRevision, -1) >= 0)
+        m_presentation->discard();
+    if (!m_prefetcher)
+        m_prefetcher = std::make_unique<GuaranteePrefetcher>(m_workerProgram);
+    m_prefetcher->setSteps(m_document.slides());
+}
+
+void LectureWorkflow::open(const RunFiles::Contents &file)
+{
+    m_messages.clear();
+    if (!std::ranges::all_of(file.runs, isPlainRun))
+        return editFile(file);
+    Q_EMIT projectorWanted(false);
+    m_savedRuns = file;
+    m_router.showPage(PageRouter::Page::Lab);
+    m_router.lab().savedRuns().setRuns(file.runs);
+    Q_EMIT m_files.runFileUsed(QFileInfo(file.path).absoluteFilePath());
+}
+
+void LectureWorkflow::editFile(const RunFiles::Contents &file)
+{
+    m_files.lecture().closeThen([this, file] { showLecture(file); });
+}
+
+void LectureWorkflow::showLecture(const RunFiles::Contents &file, bool isSaved)
+{
+    Q_EMIT projectorWanted(false);
+    m_document.open(file.runs, isSaved);
+    m_files.lecture().noteOpened(file.path, file.modified);
+    m_router.showPage(PageRouter::Page::Lecture);
+    m_router.lecture().hideAnswer(); // A lecture may be opened in front of the class.
+}
+
+void LectureWorkflow::addShownRun()
+{
+    const PageView *page = m_router.pages().current();
+    if (const std::optional<SavedRun> slide = page ? page->asSlide() : std::nullopt) {
+        m_document.insert(m_document.count(), {*slide});
+        m_messages.hint(tr("Added as slide %1. Edit it on the Lecture page.").arg(m_document.count()));
+    } else if (!m_router.isLabShown()) {
+        m_messages.hint(tr("Finish a run in the Lab, and add it from there."));
+    } else if (m_router.lab().subject() == PageSubject::Grid) {
+        m_messages.hint(tr("This grid cannot be a slide. Add a power-cut run instead: “Compare the levels” opens the grid while "
+                           "you present it."));
+    } else {
+        m_messages.hint(tr("Only a finished run can be added to the lecture."));
+    }
+}
+
+void LectureWorkflow::changeRun()
+{
+    if (!m_changeBar) {
+        m_changeBar = new RunChangeBar(m_document, m_router.lab());
+        connect(m_changeBar, &RunChangeBar::finished, this, [this](bool isReplaced) {
+            m_router.showPage(PageRouter::Page::Lecture);
+            if (isReplaced)
+                m_messages.hint(tr("The slide has the new run. Check that its texts are still true."));
+        });
+    }
+    m_router.showPage(PageRouter::Page::Lab);
+    m_changeBar->begin();
+}
+
+Presentation &LectureWorkflow::presentation()
+{
+    if (!m_presentation)
+        m_presentation = std::make_unique<Presentation>(m_router.lab());
+    return *m_presentation;
+}
+
+bool LectureWorkflow::presentShownSlides()
+{
+    if (m_router.isLectureShown()) {
+        presentLecture(false);
+        return true;
+    }
+    if (!m_router.isLabShown() || !m_router.lab().showsSavedRun())
+        return false;
+    const SavedRunBar &file = m_router.lab().savedRuns();
+    Q_EMIT projectorWanted(true);
+    m_presented = Presented::SavedRuns;
+    m_presentedRevision = -1;
+    presentation().start(file.runs(), file.currentRow());
+    return true;
+}
+
+void LectureWorkflow::presentLecture(bool mayResume)
+{
+    if (!m_document.isOpen())
+        return m_menu.openSupplied(true);
+    if (m_document.count() == 0)
+        return m_messages.hint(tr("The lecture is empty, so there is nothing to present."));
+    m_router.showPage(PageRouter::Page::Lab);
+    Q_EMIT projectorWanted(true);
+    m_presented = Presented::Lecture;
+    const bool isUnchanged = std::exchange(m_presentedRevision, m_document.revision()) == m_document.revision();
+    if (mayResume && isUnchanged && presentation().canResume() && presentation().row() == m_document.currentRow())
+        presentation().resume();
+    else
+        presentation().start(m_document.slides(), m_document.currentRow());
+}
+
+void LectureWorkflow::turnToLecture()
+{
+    if (m_presented == Presented::Lecture)
+        m_router.showPage(PageRouter::Page::Lab);
+    else if (m_document.count() > 0)
+        presentLecture(true);
+}
+
+void LectureWorkflow::pausePresentation()
+{
+    if (m_presented != Presented::Nothing)
+        m_presentation->pause();
+}
+
+void LectureWorkflow::returnFromPresentation()
+{
+    const Presented presented = std::exchange(m_presented, Presented::Nothing);
+    if (presented == Presented::SavedRuns && m_presentation->plannedRun())
+        m_router.lab().savedRuns().pick(m_presentation->row());
+    if (presented != Presented::Lecture)
+        return;
+    m_document.select(m_presentation->row());
+    if (m_router.isLabShown())
+        m_router.showPage(PageRouter::Page::Lecture);
+    if (m_presentation->isBeforeAnswer())
+        m_router.lecture().hideAnswer();
+}
+
+} // namespace retrylab
