@@ -43,9 +43,13 @@ LectureWorkflow::LectureWorkflow(PageRouter &router, RunFiles &files, LectureMen
         });
     });
     connect(&menu, &LectureMenu::suppliedReady, this, [this](const QList<SavedRun> &slides, bool presents) {
-        m_document.open(slides);
+        if (presents)
+            m_document.open(slides);
+        else
+            showLecture({slides, {}, {}});
         m_document.setName(lectureTitle(slides));
-        presents ? presentLecture(false) : m_router.showPage(PageRouter::Page::Lecture);
+        if (presents)
+            presentLecture(false);
     });
 }
 

@@ -195,7 +195,7 @@ private Q_SLOTS:
             const QSignalSpy starts(&m_window->session(), &LabSession::timelineReset);
             m_window->presentation().jumpTo(5);
             m_window->view().settings().edit([](Experiment &e) { e.file.synchronous = Synchronous::Off; });
-            m_window->view().presenter().next();
+            m_window->view().turnPage(1);
             QTRY_VERIFY(hasStarted());
             QCOMPARE(starts.size(), 2);
             QCOMPARE(now().experiment().file.synchronous, Synchronous::Off);
@@ -208,7 +208,7 @@ private Q_SLOTS:
                 QTRY_VERIFY(hasStarted());
             const Synchronous planned = m_window->view().experiment().file.synchronous;
             m_window->view().settings().edit([](Experiment &e) { e.file.synchronous = Synchronous::Off; });
-            m_window->view().presenter().previous();
+            m_window->view().turnPage(-1);
             QCOMPARE(place(), placeOf(6));
             QTRY_VERIFY(hasStarted());
             QCOMPARE(place(), placeOf(6));

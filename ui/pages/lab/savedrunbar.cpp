@@ -93,6 +93,7 @@ void SavedRunBar::retranslate()
     m_list->setOther(tr("Choose one to view it"));
     m_title->setText(m_runs.size() == 1 ? tr("Saved run") : tr("Saved runs"));
     m_list->setAccessibleName(m_title->text());
+    m_list->setToolTip(tr("Choose one to view it"));
     m_compare->setText(tr("Side by side"));
     m_compare->setToolTip(tr("Compare this run with another one of the file, and find the first difference"));
     m_edit->setText(tr("Edit as a lecture"));

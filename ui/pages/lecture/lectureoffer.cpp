@@ -20,6 +20,8 @@ LectureOffer::LectureOffer(const Actions &actions)
     const auto makeButton = [](const char *name, QAction *action) {
         auto *button = new QPushButton;
         button->setObjectName(QString::fromLatin1(name));
+        button->setToolTip(action->toolTip());
+        connect(action, &QAction::changed, button, [button, action] { button->setToolTip(action->toolTip()); });
         connect(button, &QPushButton::clicked, action, &QAction::trigger);
         return button;
     };

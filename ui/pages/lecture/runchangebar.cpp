@@ -29,7 +29,7 @@ RunChangeBar::RunChangeBar(LectureDocument &document, LabView &lab)
             hide();
     });
     connect(&lab.playback(), &PlaybackModel::momentChanged, this, &RunChangeBar::refresh);
-    connect(&lab.settings(), &ExperimentModel::changed, this, &RunChangeBar::refresh);
+    connect(&lab.settings(), &ExperimentModel::edited, this, &RunChangeBar::refresh);
     connect(&lab, &LabView::subjectChanged, this, &RunChangeBar::refresh);
 }
 

@@ -41,7 +41,11 @@ void Presentation::followLab()
         if (m_state == State::Recorded)
             leaveSlide();
     });
-    connect(&m_lab.session, &LabSession::aboutToResetTimeline, this, [this] { m_whatIf = {}; });
+    connect(&m_lab.session, &LabSession::aboutToResetTimeline, this, [this] {
+        m_whatIf = {};
+        if (m_state == State::Live)
+            leaveSlide();
+    });
     connect(&m_lab.session, &LabSession::timelineReset, this, &Presentation::noteNewLiveRun);
     connect(&m_lab.predictions, &PredictionController::answered, this, [this](const Prediction &prediction) {
         if (isActive() && !isWhatIf())
@@ -136,11 +140,12 @@ bool Presentation::hasReachedConclusion() const
 
 void Presentation::noteNewLiveRun()
 {
-    const bool hasStarted = m_state == State::Starting && m_lab.scenarios.isRequestedRun();
-    if (hasStarted && !m_isEdited)
-        m_state = State::Live;
-    else if (hasStarted || m_state == State::Live)
+    if (m_state != State::Starting || !m_lab.scenarios.isRequestedRun())
+        return;
+    if (m_isEdited)
         leaveSlide();
+    else
+        m_state = State::Live;
     showMoment();
 }
 
