@@ -151,8 +151,8 @@ QString overviewText()
         return helpSection(heading, definitions);
     };
     const Definitions examples{
-        {u"retrylab run kill-points"_s, CommandLineText::tr("run the chapter's kill experiment")},
-        {u"retrylab guarantees one-commit"_s, CommandLineText::tr("see what the chapter's design survives")},
+        {u"retrylab run kill-points"_s, CommandLineText::tr("kill a worker in three ways, and retry")},
+        {u"retrylab guarantees one-commit"_s, CommandLineText::tr("see which faults a design survives")},
         {u"retrylab new handler submit.py"_s, CommandLineText::tr("start writing your own request handler")}};
     constexpr int kExampleIndent = 34;
     return titleLine() + helpSection(CommandLineText::tr("Examples:"), examples, kExampleIndent) +

@@ -2,7 +2,7 @@
 
 This program is not safe to retry yet. Fix it until every check passes, starting with the first that fails:
     retrylab attack --strict-durability --program "python3 submit.py"
-Even the last commit must survive a power cut. For that, the chapter's code needs one more setting.
+Even the last commit must survive a power cut. SQLite's default settings do not ensure that.
 
 FILE is a SQLite database with these tables:
     jobs(id INTEGER PRIMARY KEY, payload TEXT NOT NULL)

@@ -467,12 +467,12 @@
         <translation>종료 코드: 0 성공, 1 테스트한 프로그램이 실패했거나 결과가 --expect와 다름, 2 잘못된 인수, 3 실행할 수 없음.</translation>
     </message>
     <message>
-        <source>run the chapter&apos;s kill experiment</source>
-        <translation>본문의 강제 종료 실험을 실행합니다</translation>
+        <source>kill a worker in three ways, and retry</source>
+        <translation>worker를 세 가지 방식으로 강제 종료한 뒤 재시도합니다</translation>
     </message>
     <message>
-        <source>see what the chapter&apos;s design survives</source>
-        <translation>본문의 설계가 견디는 장애를 봅니다</translation>
+        <source>see which faults a design survives</source>
+        <translation>설계가 어떤 장애를 견디는지 봅니다</translation>
     </message>
     <message>
         <source>start writing your own request handler</source>
@@ -14563,8 +14563,8 @@ email</source>
         <translation>고치기: %1</translation>
     </message>
     <message>
-        <source>Chapter exercise %1: %2</source>
-        <translation>교재 연습 문제 %1: %2</translation>
+        <source>Lecture exercise %1: %2</source>
+        <translation>강의 연습 문제 %1: %2</translation>
     </message>
     <message>
         <source>Exercise: %1</source>

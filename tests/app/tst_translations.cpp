@@ -181,6 +181,24 @@ private Q_SLOTS:
         QVERIFY2(found.isEmpty(), qPrintable(found.join(u'\n')));
     }
 
+    /// Users have not read the textbook that the course is based on.
+    void noTextRefersToTheChapter()
+    {
+        // The exception is a JSON key.
+        const QRegularExpression pattern("(?i)\\bchapters?\\b(?!\":)|교재|교과서|본문의 (설계|강제 종료)");
+        QStringList paths{RETRYLAB_SOURCE_DIR "/README.md"}, found;
+        const QStringList types{"*.md", "*.ts", "*.json", "*.py", "*.js", "*.c", "*.sh", "*.html", "*.xml", "*.in"};
+        for (QDirIterator files(RETRYLAB_SOURCE_DIR "/resources", types, QDir::Files, QDirIterator::Subdirectories); files.hasNext();)
+            paths << files.next();
+        for (const QString &path : std::as_const(paths)) {
+            QFile file(path);
+            QVERIFY(file.open(QIODevice::ReadOnly));
+            for (const QString &line : QString::fromUtf8(file.readAll()).split(u'\n').filter(pattern))
+                found << path.section(u'/', -2) + ": " + line.trimmed().left(80);
+        }
+        QVERIFY2(found.isEmpty(), qPrintable(found.join(u'\n')));
+    }
+
     void switchedWhileRunning()
     {
         const Error error{ErrorCode::FileMissing, QStringLiteral("x"), {}};

@@ -88,7 +88,7 @@ def start(build):
 
 def kill(build):
     times, rows = run_table(build, "run", "kill-points")
-    require([row["verdict"] for row in rows] == ["once", "once", "duplicate"], "the verdicts are not the chapter's")
+    require([row["verdict"] for row in rows] == ["once", "once", "duplicate"], "the verdicts are not the expected ones")
     return {"kill": times}
 
 
@@ -176,15 +176,15 @@ def page(build):
 # Each measurement, its number of rounds, and the names and titles of its rows.
 MEASUREMENTS = (
     (start, 31, {"start": "Start, until every panel is painted"}),
-    (kill, 31, {"kill": "The chapter's kill experiment"}),
+    (kill, 31, {"kill": "Three kills, each with a retry"}),
     (traffic, 5, {"traffic": "1,000 requests with kills, in the window", "frame": "Its frame time, 99th percentile"}),
     (million, 5, {"open": "Opening a million jobs", "refresh": "Refreshing them at 2,000 commits a second"}),
     (attack, 5, {"attack": "Every kill and race of `outbox`"}),
-    (guarantees, 3, {"guarantees": "The chapter's table of guarantees"}),
+    (guarantees, 3, {"guarantees": "The guarantees of the main designs"}),
     (functools.partial(check, "handler", "resources/program-template/submit.py"), 3, {"handler": "Checking a correct handler"}),
     (functools.partial(check, "outbox", "tests/programs/assignments/outbox-cursor.py"), 3,
      {"outbox": "Checking a correct outbox"}),
-    (lecture, 3, {"lecture": "The chapter as a PDF"}),
+    (lecture, 3, {"lecture": "The supplied lecture as a PDF"}),
     (page, 3, {"page": "A web page of 1,000 requests"}),
 )
 ROW_NAMES = [name for _, _, titles in MEASUREMENTS for name in titles]

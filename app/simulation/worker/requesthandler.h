@@ -11,7 +11,7 @@
 
 namespace retrylab {
 
-/// Executes the steps of one attempt at a request, or of one pass of the relay. The chapter's submit() is the design one-commit:
+/// Executes the steps of one attempt at a request, or of one pass of the relay. The design one-commit calls:
 ///
 ///     Transactions::beginImmediate()
 ///     lookUp()        A record means REPLAY or PAYLOAD_CONFLICT, and the next two steps are skipped.

@@ -230,7 +230,7 @@ QString CourseList::titleOf(const Lesson &lesson)
         return (breaks ? tr("Break it: %1") : tr("Repair it: %1")).arg(title);
     }
     if (const qsizetype exercise = builtInCourse().chapterExercises.indexOf(lesson.id); exercise >= 0)
-        return tr("Chapter exercise %1: %2").arg(QString::number(exercise + 1), title);
+        return tr("Lecture exercise %1: %2").arg(QString::number(exercise + 1), title);
     return lesson.level > 0 ? tr("Exercise: %1").arg(title) : title;
 }
 

@@ -880,7 +880,7 @@ private Q_SLOTS:
             QCOMPARE(third->isExpanded(), open);
         }
         QVERIFY(!second->isExpanded());
-        QVERIFY(third->child(0)->text(0).startsWith("Chapter exercise 2: "));
+        QVERIFY(third->child(0)->text(0).startsWith("Lecture exercise 2: "));
         QTest::keyClick(list, Qt::Key_Down);
         QCOMPARE(find<LessonPage>()->lesson()->id, "25-look-up-too-early");
 
