@@ -467,14 +467,6 @@
         <translation>종료 코드: 0 성공, 1 테스트한 프로그램이 실패했거나 결과가 --expect와 다름, 2 잘못된 인수, 3 실행할 수 없음.</translation>
     </message>
     <message>
-        <source>kill a worker in three ways, and retry</source>
-        <translation>worker를 세 가지 방식으로 강제 종료한 뒤 재시도합니다</translation>
-    </message>
-    <message>
-        <source>see which faults a design survives</source>
-        <translation>설계가 어떤 장애를 견디는지 봅니다</translation>
-    </message>
-    <message>
         <source>start writing your own request handler</source>
         <translation>요청 핸들러의 시작 코드를 만듭니다</translation>
     </message>
@@ -2070,6 +2062,14 @@
         <source>Score the outbox, payment or client by the fraction of its task’s rules that it meets. Otherwise, its score is 0 or 1.</source>
         <translation>아웃박스, 결제, 클라이언트의 점수를 과제의 규칙 중 충족한 비율로 매깁니다. 지정하지 않으면 점수는 0 또는 1입니다.</translation>
     </message>
+    <message>
+        <source>kill a worker in three ways, and retry</source>
+        <translation>worker를 세 가지 방식으로 강제 종료한 뒤 재시도합니다</translation>
+    </message>
+    <message>
+        <source>see which faults a design survives</source>
+        <translation>설계가 어떤 장애를 견디는지 봅니다</translation>
+    </message>
 </context>
 <context>
     <name>CommitScene</name>
@@ -3621,6 +3621,22 @@ email</source>
     <message>
         <source>Steps with outcomes</source>
         <translation>단계와 결과</translation>
+    </message>
+    <message>
+        <source>Each circle is a point at which the power can fail, with its worst outcome on the right.</source>
+        <translation>원은 전원이 차단될 수 있는 시점이고, 그 오른쪽은 그때의 최악의 결과입니다.</translation>
+    </message>
+    <message>
+        <source>Before: %1. After: %2.</source>
+        <translation>변경 전: %1. 변경 후: %2.</translation>
+    </message>
+    <message>
+        <source>Before</source>
+        <translation>변경 전</translation>
+    </message>
+    <message>
+        <source>After</source>
+        <translation>변경 후</translation>
     </message>
 </context>
 <context>
@@ -14563,10 +14579,6 @@ email</source>
         <translation>고치기: %1</translation>
     </message>
     <message>
-        <source>Lecture exercise %1: %2</source>
-        <translation>강의 연습 문제 %1: %2</translation>
-    </message>
-    <message>
         <source>Exercise: %1</source>
         <translation>연습 문제: %1</translation>
     </message>
@@ -14621,6 +14633,10 @@ email</source>
     <message>
         <source>You have finished the lessons that this one replaces</source>
         <translation>이 수업으로 합쳐진 이전 수업을 모두 마쳤습니다</translation>
+    </message>
+    <message>
+        <source>Lecture exercise %1: %2</source>
+        <translation>강의 연습 문제 %1: %2</translation>
     </message>
 </context>
 <context>
@@ -16619,6 +16635,10 @@ any level</source>
     <message>
         <source>The last row includes a checkpoint.</source>
         <translation>마지막 행에는 체크포인트도 포함됩니다.</translation>
+    </message>
+    <message>
+        <source>A second line names or counts the other possible outcomes.</source>
+        <translation>칸의 둘째 줄은 그 밖에 가능한 결과나 그 개수입니다.</translation>
     </message>
 </context>
 <context>

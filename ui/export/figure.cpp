@@ -10,6 +10,7 @@
 #include "export/runfile/runfile.h"
 #include "export/blocks/tableblock.h"
 #include "export/blocks/timelineblock.h"
+#include "export/pairtext.h"
 #include "guarantees/guaranteetext.h"
 #include "model/history/masked.h"
 #include "model/history/timeline.h"
@@ -20,6 +21,7 @@
 #include "support/i18n/contexts.h"
 #include "trace/runtracebuilder.h"
 #include "trace/tracecaptions.h"
+#include "trace/tracescope.h"
 #include "views/guarantees/guaranteeview.h"
 #include "views/steps/designsteps.h"
 #include "views/steps/fileoptrack.h"
@@ -127,8 +129,10 @@ double figurePresetWidthMm(FigurePreset preset)
 /// The notes explain in their own words, and few are about files.
 bool isUsualPart(FigurePart part, const FigureContent &content)
 {
-    if (content.showsComparison())
-        return part == FigurePart::Timeline; // Each trace counts the rows of its tables.
+    if (content.showsComparison()) { // A trace counts the rows of one request only.
+        const auto hasSeveral = [&content](int run) { return hasSeveralOperations(content.clock->run(run).experiment()); };
+        return part == FigurePart::Timeline || (part == FigurePart::Tables && (hasSeveral(0) || hasSeveral(1)));
+    }
     if (part == FigurePart::Rail && content.run) // A trace has the same steps and the same kill point.
         return (content.run->experiment.isTraffic() && content.request < 0) || content.position == 0 || content.position == 1;
     if (part == FigurePart::KillPointResults) // Beside a run, it is about other runs.
@@ -183,6 +187,9 @@ Figure::Figure(const FigureContent &content, const FigureOptions &options)
                                   (parts.contains(FigurePart::Why) || parts.contains(FigurePart::Verdict));
     if ((showsRun || explainsPowerCut) && options.namesSettings)
         addSettings(content);
+    else if (parts.contains(FigurePart::KillPointResults) && content.fates.size() == 1 && options.namesSettings)
+        addSettingsLine(commonSettings(content.fates[0].cases.constFirst().experiment, content.fates[0].cases.constLast().experiment),
+                        content.fates[0].cases.constFirst().experiment);
     if (parts.contains(FigurePart::KillPointResults))
         addKillPointResults(content.fates);
     if (parts.contains(FigurePart::Periods))
@@ -200,7 +207,7 @@ Figure::Figure(const FigureContent &content, const FigureOptions &options)
     if (parts.contains(FigurePart::Grid))
         add(makeLevelGridBlock(m_look, *content.grid));
     if (parts.contains(FigurePart::Commit))
-        add(makeCommitBlock(m_look, content.commit));
+        addCommit(content.commit);
     if (parts.contains(FigurePart::Levels))
         addLevels(content.levels, options.masked);
     if (parts.contains(FigurePart::Guarantees))
@@ -289,7 +296,9 @@ void Figure::layOut(const FigureOptions &options, bool showsRun)
             shrinkTo(half, inner, widest, FigureDensity::TwoColumns) || m_size.height() <= half * kNearlyHalfPage)
             return;
     }
-    shrinkTo(FigureOptions::pageHeightMm * kPixelsPerMm, inner, widest, FigureDensity::Usual);
+    const qreal page = FigureOptions::pageHeightMm * kPixelsPerMm;
+    if (!shrinkTo(page, inner, widest, FigureDensity::Usual) && !shrinkTo(page, inner, widest, FigureDensity::TwoColumns))
+        place(std::max(inner, widest), FigureDensity::Usual);
 }
 
 bool Figure::fitsHalfPage() const
@@ -302,13 +311,21 @@ void Figure::addSettings(const FigureContent &content)
 {
     QStringList settings;
     if (content.showsComparison()) {
-        settings = sharedSettings(content.clock->run(0).latest(), content.clock->run(1).latest());
+        settings = comparisonText(content.clock->runIn(0, content.columns).latest(), content.clock->runIn(1, content.columns).latest()).sharedSettings;
+    } else if (showsTrafficPair(content)) {
+        settings = commonSettings(content.run->baseline->experiment, content.run->experiment); // Each grid names the others.
     } else {
         const Recording &run = *content.run;
         settings = runSettings({run.experiment, {}, run.events.mid(0, content.position == kNoPosition ? -1 : content.position)});
-        if (m_title.startsWith(run.experiment.design.title(), Qt::CaseInsensitive))
-            settings.removeFirst();
     }
+    addSettingsLine(settings, content.showsComparison() ? content.clock->run(0).experiment() : content.run->experiment);
+}
+
+/// Without the design of `experiment`, if the title names it.
+void Figure::addSettingsLine(QStringList settings, const Experiment &experiment)
+{
+    if (m_title.startsWith(experiment.design.title(), Qt::CaseInsensitive))
+        settings.removeOne(decidingSettings(experiment).constFirst());
     if (!settings.isEmpty())
         add(std::make_unique<TextBlock>(m_look, settingsLine(settings), TextBlock::Rank::Caption));
 }
@@ -344,10 +361,13 @@ void Figure::addRun(const FigureContent &content, const QList<FigurePart> &parts
         moment.apply(run.events[i]);
 
     const int request = content.request < moment.assessment().requestCount() ? content.request : -1;
-    if (parts.contains(FigurePart::Verdict))
+    const bool isPair = showsTrafficPair(content);
+    if (parts.contains(FigurePart::Verdict) && isPair)
+        add(std::make_unique<TextBlock>(m_look, trafficPairVerdict(run.baseline, moment), TextBlock::Rank::Heading));
+    if (parts.contains(FigurePart::Verdict) && !isPair)
         addVerdict(moment, request);
     if (parts.contains(FigurePart::Rail))
-        add(std::make_unique<StepsBlock>(m_look, stepListWithFault(run.experiment)));
+        addSteps(isPair ? run.baseline->experiment : run.experiment, run.experiment);
     if (parts.contains(FigurePart::Inside)) {
         auto track = std::make_unique<FileOpTrack>(run.experiment.design, moment.stepOps(), run.experiment.fault.place);
         const QString legend = track->legend();
@@ -359,7 +379,7 @@ void Figure::addRun(const FigureContent &content, const QList<FigurePart> &parts
     if (parts.contains(FigurePart::Layers) && !content.showsComparison())
         panels.push_back(makeLayersBlock(m_look, *content.run, content.position, options.listsCutOutcomes));
     if (parts.contains(FigurePart::Tables) && !content.showsComparison())
-        panels.push_back(tablesBlock(moment, request));
+        panels.push_back(tablesBlock(moment, {.request = request, .momentName = isPair ? trafficSideName(1) : QString()}));
     if (parts.contains(FigurePart::Timeline) && !content.showsComparison()) {
         add(std::make_unique<RunBlock>(m_look, TimelineBlock::of(m_look, run, content), std::exchange(panels, {})));
         if (!options.masked)
@@ -369,8 +389,30 @@ void Figure::addRun(const FigureContent &content, const QList<FigurePart> &parts
         add(std::move(panel));
     if (parts.contains(FigurePart::Matrix))
         addMatrix(content);
+    if (parts.contains(FigurePart::Why) && isPair)
+        add(std::make_unique<TextBlock>(m_look, trafficSideName(1), TextBlock::Rank::Caption));
     if (parts.contains(FigurePart::Why))
         addWhy({run.experiment, {}, run.events.mid(0, count)}, moment, request);
+}
+
+/// One list, unless the design or the fault has changed.
+void Figure::addSteps(const Experiment &before, const Experiment &after)
+{
+    if (before.design == after.design && before.fault == after.fault)
+        return add(std::make_unique<StepsBlock>(m_look, stepListWithFault(after)));
+    std::vector<std::unique_ptr<FigureBlock>> lists;
+    for (const int side : {0, 1})
+        lists.push_back(std::make_unique<StepsBlock>(m_look, stepListWithFault(side == 0 ? before : after), trafficSideName(side)));
+    add(std::make_unique<RowBlock>(m_look, std::move(lists)));
+}
+
+void Figure::addCommit(const ShownCommit &commit)
+{
+    add(makeCommitBlock(m_look, commit));
+    if (commit.outcomes == ShownCommit::Outcomes::OfEveryCut) {
+        add(std::make_unique<TextBlock>(m_look, FigureText::tr("Each circle is a point at which the power can fail, with its worst outcome on the right."),
+                                        TextBlock::Rank::Caption));
+    }
 }
 
 void Figure::addVerdict(const Moment &moment, int request)
@@ -405,28 +447,44 @@ void Figure::addTwoRuns(const FigureContent &content, const QList<FigurePart> &p
         const auto detailOf = [](const Timeline &run) {
             return (interventionsIn({run.experiment(), {}, run.events()}) << headlineOf(run.latest()).whole()).join(u'\n');
         };
-        add(std::make_unique<ComparisonBlock>(m_look, clock, content.columns, pairTitles(shown[0].latest(), shown[1].latest()),
-                                              std::array{detailOf(shown[0]), detailOf(shown[1])}));
+        std::array<std::unique_ptr<FigureBlock>, 2> tables;
+        for (std::size_t side = 0; parts.contains(FigurePart::Tables) && side < tables.size(); ++side)
+            tables[side] = comparedTablesBlock(shown[side].latest());
+        add(std::make_unique<ComparisonBlock>(m_look, clock, content.columns, comparisonText(shown[0].latest(), shown[1].latest()).headings,
+                                              std::array{detailOf(shown[0]), detailOf(shown[1])}, std::move(tables)));
     }
     for (int number : {0, 1}) {
         if (const Timeline &run = shown[std::size_t(number)]; parts.contains(FigurePart::Timeline) && !isMasked) {
             const QString ids = RunAlignment::nameOf(number) + QStringLiteral(": ") + processIdsText(run.experiment(), run.events());
             add(std::make_unique<TextBlock>(m_look, ids, TextBlock::Rank::Caption));
         }
-        if (parts.contains(FigurePart::Tables)) {
+        if (parts.contains(FigurePart::Tables) && !parts.contains(FigurePart::Timeline)) {
             add(std::make_unique<TextBlock>(m_look, RunAlignment::nameOf(number) + QStringLiteral(": ") + shown[std::size_t(number)].experiment().design.title(),
                                             TextBlock::Rank::Heading));
-            add(tablesBlock(shown[std::size_t(number)].latest()));
+            add(tablesBlock(shown[std::size_t(number)].latest(), {}));
         }
     }
 }
 
-std::unique_ptr<FigureBlock> Figure::tablesBlock(const Moment &moment, int request) const
+std::unique_ptr<FigureBlock> Figure::tablesBlock(const Moment &moment, RunTableOptions options) const
 {
-    const int maxRows = moment.experiment().isTraffic() ? kTrafficTableRows : m_maxRunRows;
+    options.maxRows = moment.experiment().isTraffic() ? kTrafficTableRows : m_maxRunRows;
     std::vector<std::unique_ptr<FigureBlock>> tables;
     for (const ShownTable::Which table : ShownTable::askedAbout(Counted::Jobs, moment))
-        tables.push_back(makeRunTableBlock(m_look, table, moment, {maxRows, request}));
+        tables.push_back(makeRunTableBlock(m_look, table, moment, options));
+    return std::make_unique<RowBlock>(m_look, std::move(tables));
+}
+
+/// It has half the width. Of several requests, the effects show the result, and their records would double the height.
+std::unique_ptr<FigureBlock> Figure::comparedTablesBlock(const Moment &moment) const
+{
+    if (!hasSeveralOperations(moment.experiment()))
+        return tablesBlock(moment, {.showsAnnotations = false});
+    std::vector<std::unique_ptr<FigureBlock>> tables;
+    for (const ShownTable::Which table : ShownTable::askedAbout(Counted::Jobs, moment)) {
+        if (table != ShownTable::Which::Requests)
+            tables.push_back(makeRunTableBlock(m_look, table, moment, {.maxRows = m_maxRunRows, .showsAnnotations = table == ShownTable::Which::Jobs}));
+    }
     return std::make_unique<RowBlock>(m_look, std::move(tables));
 }
 
@@ -468,7 +526,9 @@ void Figure::addGuarantees(const GuaranteeTable &table)
     m_look.dress(*owner);
     owner->setTable(table);
     const GuaranteeView *view = owner.get();
-    add(std::make_unique<TableBlock>(m_look, std::move(owner), view, QString(), everyRow));
+    auto block = std::make_unique<TableBlock>(m_look, std::move(owner), view, QString(), everyRow);
+    block->allowWrapping();
+    add(std::move(block));
     add(std::make_unique<TextBlock>(m_look, guaranteeLegend(table), TextBlock::Rank::Caption));
 }
 

@@ -13,6 +13,7 @@ bool isUsualPart(FigurePart part, const FigureContent &content); ///< Whether it
 /// The design titles and the request.
 QList<PlacedText> userTextsOf(const Experiment &experiment);
 
+struct RunTableOptions;
 struct SavedRun;
 /// The end of a lecture's step, with its selected request or its comparison.
 FigureContent figureContentOf(const SavedRun &step);
@@ -74,13 +75,17 @@ private:
     void place(qreal inner, FigureDensity density);
     bool shrinkTo(qreal height, qreal narrowest, qreal widest, FigureDensity density);
     void addSettings(const FigureContent &content);
+    void addSettingsLine(QStringList settings, const Experiment &experiment);
     void addKillPointResults(const QList<KillPointResults> &fates);
     void addPeriods(const FigureContent &content);
     void addRun(const FigureContent &content, const QList<FigurePart> &parts, const FigureOptions &options);
     void addTwoRuns(const FigureContent &content, const QList<FigurePart> &parts, bool isMasked);
+    void addSteps(const Experiment &before, const Experiment &after);
+    void addCommit(const ShownCommit &commit);
     void addVerdict(const Moment &moment, int request);
     void addWhy(const Recording &run, const Moment &moment, int request);
-    std::unique_ptr<FigureBlock> tablesBlock(const Moment &moment, int request = -1) const;
+    std::unique_ptr<FigureBlock> tablesBlock(const Moment &moment, RunTableOptions options) const;
+    std::unique_ptr<FigureBlock> comparedTablesBlock(const Moment &moment) const;
     void addEndings(const QList<ScheduleClass> &endings);
     void addMatrix(const FigureContent &content);
     void addLevels(QList<SettingResult> cells, bool isMasked);

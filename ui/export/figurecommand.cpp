@@ -6,6 +6,7 @@
 #include "export/figurefile.h"
 #include "export/lecture/chapterlecture.h"
 #include "export/lecture/slide.h"
+#include "export/pairtext.h"
 #include "export/runfile/runfile.h"
 #include "model/design/designfile.h"
 #include "model/experiment/retention.h"
@@ -219,8 +220,10 @@ Result<Drawn> loadSavedRun(const QString &typedPath, int number)
     Drawn drawn;
     drawn.content = figureContentOf(saved);
     drawn.content.title = saved.name;
-    if (saved.name.isEmpty())
+    if (saved.name.isEmpty()) {
         drawn.content.title = saved.commit ? slideTitle(saved) : nameOf(saved.recording);
+        drawn.content.title = defaultFigureTitle(drawn.content);
+    }
     drawn.caption = saved.words;
     return drawn;
 }

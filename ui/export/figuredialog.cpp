@@ -1,6 +1,8 @@
 #include "export/figuredialog.h"
 
 #include "export/figurefile.h"
+#include "export/figurename.h"
+#include "export/pairtext.h"
 #include "support/base/errorhistory.h"
 
 #include <QCheckBox>
@@ -25,7 +27,7 @@
 namespace retrylab {
 
 FigureDialog::FigureDialog(const FigureContent &content, Scheme scheme, QWidget *parent)
-    : ExportDialog(new QScrollArea, parent), m_content(content), m_title(new QLineEdit(content.title)), m_caption(new QLineEdit),
+    : ExportDialog(new QScrollArea, parent), m_content(content), m_title(new QLineEdit(defaultFigureTitle(content))), m_caption(new QLineEdit),
       m_width(new QDoubleSpinBox), m_preset(new QComboBox), m_scheme(new QComboBox), m_format(new QComboBox), m_scale(new QComboBox),
       m_masked(new QCheckBox(tr("Omit process IDs and times"))),
       m_preview(findChild<QScrollArea *>()), m_soon(new QTimer(this))
@@ -157,7 +159,7 @@ void FigureDialog::resizeEvent(QResizeEvent *event)
 
 QString FigureDialog::suggestedName() const
 {
-    return QStringLiteral("figure.") + m_format->currentData().toString();
+    return figureFileName(m_content, options().parts) + u'.' + m_format->currentData().toString();
 }
 
 QString FigureDialog::filters() const

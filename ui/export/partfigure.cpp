@@ -2,6 +2,7 @@
 
 #include "export/blocks/runblock.h"
 #include "export/lecture/settingstext.h"
+#include "export/pairtext.h"
 #include "export/shownblocks.h"
 #include "export/shownpart.h"
 #include "pages/lab/presentation/sidebyside.h"
@@ -33,7 +34,8 @@ FigureOptions copyOptionsFor(const QWidget &source)
     return options;
 }
 
-/// It names both runs, and has their headlines. The tables are left out if they would take it beyond half a page.
+/// It names both runs, and has their headlines. With one request, the tables are left out if they would take it beyond half a
+/// page.
 Figure figureOfPair(const SideBySide &pair, bool mayHaveTables)
 {
     FigureOptions options = copyOptionsFor(pair);
@@ -42,8 +44,25 @@ Figure figureOfPair(const SideBySide &pair, bool mayHaveTables)
         if (Figure figure(pair.figureContent(), options); figure.fitsHalfPage())
             return figure;
     }
-    options.parts = {FigurePart::Timeline};
+    options.parts = mayHaveTables ? QList<FigurePart>() : QList{FigurePart::Timeline};
     return {pair.figureContent(), options};
+}
+
+/// The headline and the settings on screen are only those of the second run. None unless `part` shows such a pair.
+std::optional<Figure> figureOfTrafficPair(const QWidget &part)
+{
+    const QWidget *area = qobject_cast<const TimelineView *>(&part) ? &part : nullptr;
+    while (area && !dynamic_cast<const PageView *>(area))
+        area = area->parentWidget();
+    const auto *page = dynamic_cast<const PageView *>(area);
+    if (!page || std::ranges::any_of(area->findChildren<HeadlineBar *>(), &HeadlineBar::isAsking))
+        return std::nullopt;
+    const FigureContent content = page->figureContent();
+    if (!showsTrafficPair(content))
+        return std::nullopt;
+    FigureOptions options = copyOptionsFor(part);
+    options.parts = {FigurePart::Verdict, FigurePart::Timeline};
+    return Figure(content, options);
 }
 
 bool isRewoundTrace(const QWidget *part)
@@ -119,6 +138,8 @@ std::optional<Figure> figureOfPart(QWidget &part)
     const auto *pair = qobject_cast<const SideBySide *>(part.parentWidget());
     if (pair && !qobject_cast<TablePanel *>(&part))
         return figureOfPair(*pair, false);
+    if (auto figure = figureOfTrafficPair(part))
+        return figure;
     return figureOfParts({&part}, copyOptionsFor(part));
 }
 
@@ -130,6 +151,8 @@ std::optional<Figure> figureOfPage(const QWidget &window)
     for (const QWidget *part : parts) {
         if (const auto *pair = qobject_cast<const SideBySide *>(part->parentWidget()))
             return figureOfPair(*pair, true);
+        if (auto figure = figureOfTrafficPair(*part))
+            return figure;
     }
     FigureOptions options = copyOptionsFor(window);
     const QList<HeadlineBar *> bars = window.findChildren<HeadlineBar *>();

@@ -214,7 +214,7 @@ QStringList sharedSettings(const Moment &first, const Moment &second)
 
 QString settingsLine(QStringList settings)
 {
-    return settings.replaceInStrings(u" "_s, u"\u00a0"_s).join(u"\u00a0 ·  "_s);
+    return settings.replaceInStrings(u" "_s, u"\u00a0"_s).join(u"\u00a0\u00a0·  "_s);
 }
 
 QStringList differingSettings(const Experiment &own, const Experiment &other)

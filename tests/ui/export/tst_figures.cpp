@@ -321,7 +321,7 @@ private Q_SLOTS:
     void aLongTraceContinuesOnPagesOfTheSamePaper()
     {
         Experiment race = killed(u"one-commit", "before-commit");
-        race.clients = race.workers = 4;
+        race.clients = race.workers = 6;
         race.sharedRequest = true;
         const Figure figure(contentOf(race), options(Scheme::Dark));
         const QList<Figure> pages = figure.pages();

@@ -48,13 +48,14 @@ std::unique_ptr<FigureBlock> makeLevelGridBlock(const FigureLook &look, const Le
     view->setGrid(grid);
     setBeingPrinted(*view, true);
     const auto height = [view = view.get()] { return view->fullHeight(view->width()); };
-    return std::make_unique<PanelBlock>(look, std::move(view), height, look.em() * (12 + 4.4 * qreal(grid.columns.size())));
+    return std::make_unique<PanelBlock>(look, std::move(view), height, look.em() * (8.5 + 4.4 * qreal(grid.rows.size())));
 }
 
 std::unique_ptr<FigureBlock> makeCommitBlock(const FigureLook &look, const ShownCommit &commit)
 {
     auto picture = std::make_unique<CommitPicture>();
     look.dress(*picture);
+    setBeingPrinted(*picture, commit.outcomes == ShownCommit::Outcomes::OfEveryCut);
     picture->viewer().show(commit);
     const qreal width = picture->minimumSizeHint().width();
     return std::make_unique<PanelBlock>(look, std::move(picture), nullptr, width);

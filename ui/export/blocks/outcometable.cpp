@@ -31,6 +31,15 @@ QString externalCountText(Verdict verdict, const Counts &counts, const Outcome::
     return {};
 }
 
+/// Until the retry, the same rows can still end well or badly. So only a final verdict has a colour, or harm that is already
+/// done.
+std::pair<QColor, QColor> cellColors(const Judgement &verdict, bool isFinal, const Colors &colors)
+{
+    if (isFinal || verdictTone(verdict) == VerdictTone::Bad)
+        return verdictColors(verdict, colors);
+    return {colors.text, colors.base};
+}
+
 } // namespace
 
 std::unique_ptr<QTableWidget> makeOutcomeTable(const QList<Case> &cases, const QHash<int, Outcome> &outcomes,
@@ -57,7 +66,7 @@ std::unique_ptr<QTableWidget> makeOutcomeTable(const QList<Case> &cases, const Q
             table->setItem(row, column, item);
             if (!verdict || (!counts && verdict != Verdict::Corrupt)) // The rows of a corrupt file cannot be counted.
                 return;
-            const auto [ink, fillColor] = verdictColors(*verdict, colors);
+            const auto [ink, fillColor] = cellColors(*verdict, column == 2, colors);
             item->setForeground(ink);
             item->setBackground(fillColor);
             item->setText(counts ? u"%1 · %2  %3"_s.arg(counts->jobs).arg(counts->records).arg(verdictLabel(*verdict)) +

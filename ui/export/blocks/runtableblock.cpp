@@ -20,7 +20,10 @@ std::unique_ptr<FigureBlock> makeRunTableBlock(const FigureLook &look, ShownTabl
         if (view->model()->headerData(column, Qt::Horizontal).toString().startsWith(u'('))
             view->hideColumn(column);
     }
-    const QList<int> rows = chooseRows(*qobject_cast<const RowsModel *>(view->model()), moment, options.maxRows, options.request);
+    auto &model = *qobject_cast<RowsModel *>(view->model());
+    if (moment.hasEnded())
+        model.unmarkFreshRows();
+    const QList<int> rows = chooseRows(model, moment, options.maxRows, options.request);
     const QString title = options.momentName.isEmpty() ? view->objectName()
                                                        : QStringLiteral("%1 (%2)").arg(view->objectName(), options.momentName);
     return std::make_unique<TableBlock>(look, std::move(panel), view, title, rows);

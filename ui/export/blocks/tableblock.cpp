@@ -59,10 +59,11 @@ TableBlock::TableBlock(const FigureLook &look, std::unique_ptr<QWidget> panel, c
         return text.isEmpty() ? 0 : metrics.size(0, text).width() + 2 * kPadding;
     };
     for (int column = 0; column < columnCount(); ++column) {
-        int width = columnTitle(column).isEmpty() ? 0 : QFontMetrics(m_look.font).size(0, columnTitle(column)).width() + kPadding;
+        int width = columnTitle(column).isEmpty() ? 0 : QFontMetrics(m_look.font).size(0, columnTitle(column)).width() + kPadding + 1;
         for (int row = 0; row < rowCount(); ++row)
             width = std::max(width, cellSize(cell(row, column), {}).width() + 2 + indentOf(cell(row, column)));
         m_natural.append(width);
+        m_least.append(0);
     }
     for (int row = 0; row < rowCount(); ++row)
         m_rowTitles = std::max(m_rowTitles, widthOf(rowTitle(row)));
@@ -76,6 +77,20 @@ void TableBlock::setEmptyText(const QString &text)
     m_emptyText = text;
     if (rowCount() == 0)
         m_wanted = std::max(m_wanted, QFontMetricsF(m_look.font).horizontalAdvance(text) + 2 * kPadding);
+}
+
+void TableBlock::setMinTextScale(qreal)
+{
+    if (!m_mayWrap)
+        return;
+    const auto widestWord = [](QString text, const QFont &font) { return QFontMetrics(font).size(0, text.replace(u' ', u'\n')).width(); };
+    for (int column = 0; column < columnCount(); ++column) {
+        int widest = widestWord(columnTitle(column), m_look.font);
+        for (int row = 0; row < rowCount(); ++row)
+            widest = std::max(widest, widestWord(cell(row, column).data().toString(), m_bold));
+        m_least[column] = std::min(m_natural[column], widest + 2 * kPadding);
+    }
+    m_wanted = m_rowTitles + std::accumulate(m_least.begin(), m_least.end(), 0);
 }
 
 QString TableBlock::omittedText() const
@@ -174,8 +189,12 @@ void TableBlock::fitColumns(int room)
         }
         m_widths.last() += room - std::accumulate(m_widths.begin(), m_widths.end(), 0);
     }
-    for (; sum > room; --sum) // Shrink the widest column.
-        --*std::max_element(m_widths.begin(), m_widths.end());
+    for (; sum > room; --sum) { // Shrink the column with the most width to spare.
+        int widest = 0;
+        for (int column = 1; column < m_widths.size(); ++column)
+            widest = m_widths[column] - m_least[column] > m_widths[widest] - m_least[widest] ? column : widest;
+        --m_widths[widest];
+    }
 }
 
 /// At its natural width if `room` is null. An item's own size hint is ignored, because it is for the window's layout.

@@ -24,6 +24,9 @@ public:
     ~TableBlock() override;
     /// Replaces "no rows".
     void setEmptyText(const QString &text);
+    /// In a narrow figure, its columns may be as narrow as their longest words. The view's delegate must wrap text.
+    void allowWrapping() { m_mayWrap = true; }
+    void setMinTextScale(qreal scale) override;
     qreal heightFor(qreal width) override;
     qreal wantedWidth() const override { return m_wanted; }
     void setDensity(FigureDensity density) override { m_isTight = density != FigureDensity::Usual; }
@@ -53,9 +56,10 @@ private:
     QModelIndexList m_rows; ///< The first cell of each row that is shown.
     QString m_omitted;      ///< The last line; empty if every row is shown.
     qreal m_wanted = 0;
-    bool m_isTight = false;
+    bool m_isTight = false, m_mayWrap = false;
     int m_rowTitles = 0;    ///< Width of the column of the rows' titles; 0: they have none.
     QList<int> m_natural;   ///< Widths of the columns.
+    QList<int> m_least;     ///< Their widths with every word on a line of its own, or 0.
     QList<int> m_widths;    ///< As laid out.
     QList<int> m_heights;   ///< Of the rows.
     int m_head = 0;         ///< Height of the titles of table and columns.

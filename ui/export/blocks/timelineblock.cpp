@@ -18,8 +18,30 @@ constexpr qreal kMinOverviewWidth = 28;   ///< In lines of text.
 constexpr qreal kCaptionColumnWidth = 26; ///< Beside thin lanes, in units of the font size.
 constexpr qreal kPrintedPitch = 1.55, kTightPitch = 1.35;
 // A pair that is wider would be printed below 7 pt, and one that is higher would not fit on a page. In pixels.
-constexpr qreal kMaxPairWidth = 756, kMaxPairHeight = 800;
-constexpr std::size_t kPartsOfRun = 3;
+constexpr qreal kMaxPairWidth = 756, kMaxPairHeight = 1'100;
+constexpr std::size_t kPicturePart = 2; ///< Among the parts of a compared run, after its title and its detail.
+
+/// The sentence about the first difference, after a sample of the line that marks it in the traces.
+class DifferenceKeyBlock : public FigureBlock
+{
+public:
+    DifferenceKeyBlock(const FigureLook &look, const QString &sentence)
+        : m_text(look, sentence, TextBlock::Rank::Caption), m_ink(look.colors().warn), m_em(look.em())
+    {
+    }
+
+    qreal heightFor(qreal width) override { return m_text.heightFor(width - 2 * m_em); }
+    void paint(QPainter &painter, const QRectF &area) override
+    {
+        painter.fillRect(QRectF(area.left(), area.top() + m_em / 2, 1.5 * m_em, 2), m_ink);
+        m_text.paint(painter, area.adjusted(2 * m_em, 0, 0, 0));
+    }
+
+private:
+    TextBlock m_text;
+    QColor m_ink;
+    qreal m_em;
+};
 
 /// The model points to the timeline.
 struct ModelledRun
@@ -121,8 +143,9 @@ void TimelineBlock::paintPart(QPainter &painter, const QRectF &area, qreal top, 
 }
 
 ComparisonBlock::ComparisonBlock(const FigureLook &look, const RunAlignment &alignment, int columns,
-                                 const std::array<QString, 2> &titles, const std::array<QString, 2> &details)
-    : m_gap(look.em() * 0.8)
+                                 const std::array<QString, 2> &titles, const std::array<QString, 2> &details,
+                                 std::array<std::unique_ptr<FigureBlock>, 2> tables)
+    : m_gap(look.em() * 0.8), m_partsOfRun(kPicturePart + (tables[0] ? 2 : 1))
 {
     for (const int run : {0, 1}) {
         const auto side = std::size_t(run);
@@ -135,8 +158,13 @@ ComparisonBlock::ComparisonBlock(const FigureLook &look, const RunAlignment &ali
         m_parts.push_back({std::make_unique<TextBlock>(look, title, TextBlock::Rank::Heading)});
         m_parts.push_back({std::make_unique<TextBlock>(look, details[side], TextBlock::Rank::Plain)});
         m_parts.push_back({std::move(picture)});
+        if (tables[side])
+            m_parts.push_back({std::move(tables[side])});
     }
-    m_parts.push_back({std::make_unique<TextBlock>(look, alignment.sentenceIn(columns), TextBlock::Rank::Caption)});
+    if (alignment.firstDifferingEvent(0, columns) >= 0)
+        m_parts.push_back({std::make_unique<DifferenceKeyBlock>(look, alignment.sentenceIn(columns))});
+    else
+        m_parts.push_back({std::make_unique<TextBlock>(look, alignment.sentenceIn(columns), TextBlock::Rank::Caption)});
 }
 
 qreal ComparisonBlock::sideBySideWidth() const
@@ -160,8 +188,8 @@ void ComparisonBlock::setMinTextScale(qreal scale)
 void ComparisonBlock::setDensity(FigureDensity density)
 {
     m_prefersColumns = density == FigureDensity::TwoColumns;
-    for (TimelineBlock *run : m_runs)
-        run->setDensity(density);
+    for (const PlacedBlock &part : m_parts)
+        part.block->setDensity(density);
 }
 
 qreal ComparisonBlock::heightFor(qreal width)
@@ -181,21 +209,21 @@ qreal ComparisonBlock::place(qreal width, bool isStacked)
     const qreal own = isStacked ? width : (width - m_gap) / 2;
     PlacedBlock &sentence = m_parts.back();
     const qreal sentenceHeight = sentence.block->heightFor(width);
-    const auto gapAbove = [this](std::size_t part) { return part % kPartsOfRun == kPartsOfRun - 1 ? m_gap / 3 : 0; };
+    const auto gapAbove = [this](std::size_t part) { return part % m_partsOfRun >= kPicturePart ? m_gap / 3 : 0; };
     qreal y = 0;
     if (isStacked) {
-        for (std::size_t i = 0; i < 2 * kPartsOfRun; ++i) {
+        for (std::size_t i = 0; i < 2 * m_partsOfRun; ++i) {
             m_parts[i].block->setWantedHeight(0);
-            m_parts[i].area = {0, y + (i == kPartsOfRun ? m_gap : gapAbove(i)), own, m_parts[i].block->heightFor(own)};
-            m_parts[i].staysWithPrevious = i % kPartsOfRun > 0;
+            m_parts[i].area = {0, y + (i == m_partsOfRun ? m_gap : gapAbove(i)), own, m_parts[i].block->heightFor(own)};
+            m_parts[i].staysWithPrevious = i % m_partsOfRun > 0 && i % m_partsOfRun <= kPicturePart;
             y = m_parts[i].area.bottom();
         }
     }
-    for (std::size_t i = 0; !isStacked && i < kPartsOfRun; ++i) {
+    for (std::size_t i = 0; !isStacked && i < m_partsOfRun; ++i) {
         y += gapAbove(i);
         qreal bottom = y;
         for (const std::size_t side : {0U, 1U}) {
-            PlacedBlock &part = m_parts[side * kPartsOfRun + i];
+            PlacedBlock &part = m_parts[side * m_partsOfRun + i];
             part.block->setWantedHeight(m_wantedHeight > 0 ? 1 : 0); // The lowest rows, so that both have the same.
             if (m_wantedHeight > 0 && !m_runs[side]->hasTrace())
                 part.block->setWantedHeight(m_wantedHeight - y - sentenceHeight - m_gap);

@@ -62,8 +62,9 @@ class ComparisonBlock : public FigureBlock
 {
 public:
     /// Shows the first `columns` columns of the alignment. `details` are the second lines of the headings, and may be empty.
+    /// `tables` go below the traces. Both or neither must be null.
     ComparisonBlock(const FigureLook &look, const RunAlignment &alignment, int columns, const std::array<QString, 2> &titles,
-                    const std::array<QString, 2> &details = {});
+                    const std::array<QString, 2> &details = {}, std::array<std::unique_ptr<FigureBlock>, 2> tables = {});
 
     qreal heightFor(qreal width) override;
     qreal wantedWidth() const override;
@@ -79,7 +80,8 @@ private:
     qreal place(qreal width, bool isStacked);
 
     qreal m_gap;
-    PlacedBlocks m_parts; ///< The title, detail and picture of each run, and then the sentence.
+    std::size_t m_partsOfRun;
+    PlacedBlocks m_parts; ///< The title, detail, picture and any tables of each run, and then the sentence.
     std::array<TimelineBlock *, 2> m_runs{};
     qreal m_wantedHeight = 0;
     bool m_isStacked = false, m_isInColumn = false, m_prefersColumns = false;

@@ -178,8 +178,10 @@ QWidget *RetentionView::tools() const
 FigureContent RetentionView::figureContent() const
 {
     FigureContent content = figureContentOf(*m_viewer.timelineView());
-    if (content.run)
+    if (content.run) {
         content.run = m_result.run; // The trace does not know its file.
+        content.title = content.position == kNoPosition ? retentionHeadline(m_result).text : content.title;
+    }
     content.retention = m_result.settings.periods;
     content.retryAtSeconds = m_result.settings.retrySeconds;
     for (auto it = m_result.outcomes.cbegin(); it != m_result.outcomes.cend(); ++it) {

@@ -1,5 +1,7 @@
 #include "views/durability/commitpicture.h"
 
+#include "widgets/printing.h"
+
 #include <QEvent>
 
 #include <algorithm>
@@ -24,6 +26,8 @@ int CommitPicture::wideWidth() const
 CommitPicture::Places CommitPicture::placesFor(int width) const
 {
     Places places{QRect(QPoint(), m_viewer.steps()->sizeHint()), {}, {}};
+    if (isBeingPrinted(*this)) // The outcomes get a column of their own.
+        places.steps.setWidth(places.steps.width() + 4 * fontMetrics().height());
     const int beside = width - places.steps.width() - gap();
     if (beside >= m_viewer.tiles()->minimumSizeHint().width()) {
         places.tiles = {width - beside, 0, beside, 0};

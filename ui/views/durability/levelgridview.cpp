@@ -56,6 +56,8 @@ QString LevelGridView::footnote() const
     QString text = base.clients == 1 ? tr("One client, journal %1.").arg(journal)
                                      : tr("%1 clients in one interleaving, journal %2.").arg(base.clients).arg(journal);
     text += u' ' + tr("Power cuts are simulated; a cell shows the worst possible outcome, not the most likely one.");
+    if (isBeingPrinted(*this))
+        text += u' ' + tr("A second line names or counts the other possible outcomes.");
     if (base.file.journal == Journal::Wal)
         text += u' ' + tr("The last row includes a checkpoint.");
     const auto isSampled = [](const LevelGrid::Row &row) { return std::ranges::any_of(row.cells, &LevelGrid::Cell::isSampled); };
@@ -76,7 +78,8 @@ LevelGridView::Margins LevelGridView::marginsAt(qreal width) const
     for (qsizetype column = 0; column < m_grid.columns.size(); ++column)
         margins.left = std::max(margins.left, metrics.horizontalAdvance(m_grid.columnLabel(column)));
     margins.left = std::min(margins.left + em * 0.5, width * 0.3);
-    margins.titles = em * 2.4;
+    const qreal cellWidth = (width - margins.left) / qreal(std::max<qsizetype>(1, m_grid.rows.size()));
+    margins.titles = std::max(em * 2.4, heightOf(tr("power cut\n%1").arg(synchronousWord(Synchronous::Normal)), cellWidth));
     margins.top = margins.titles + heightOf(tr("fsyncs per commit"), margins.left) + em * 0.2;
     margins.bottom = heightOf(footnote(), width) + em * 0.5;
     margins.leastPitch = em * 1.5;

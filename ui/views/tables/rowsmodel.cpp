@@ -84,6 +84,14 @@ int RowsModel::finishedRows(const Moment &moment) const
     return m_which == Table::Jobs ? countIn(moment.jobs()) : m_which == Table::Requests ? countIn(moment.records()) : 0;
 }
 
+void RowsModel::unmarkFreshRows()
+{
+    for (Row &row : m_rows)
+        row.fresh = false;
+    if (!m_rows.isEmpty())
+        Q_EMIT dataChanged(index(0, 0), index(rowCount() - 1, columnCount() - 1));
+}
+
 void RowsModel::removeRun(int first, int last)
 {
     beginRemoveRows({}, first, last);

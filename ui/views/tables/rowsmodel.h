@@ -28,6 +28,8 @@ public:
     void show(const Moment &moment);
     /// For a custom table. Other columns than before reset the model.
     void show(const TableData &table);
+    /// For a picture of a finished run, in which it does not matter which rows came last.
+    void unmarkFreshRows();
     void retranslate();
     const ShownTable::Row &rowAt(int row) const { return m_rows[row]; }
     static QString inProgressWord(); ///< What stands for a result that is NULL.

@@ -172,8 +172,6 @@ QString SideBySide::describeColumn(int column) const
 FigureContent SideBySide::figureContent() const
 {
     FigureContent content;
-    const auto titleOf = [this](int run) { return figureTitle(m_alignment.run(run).experiment().design); };
-    content.title = titleOf(0) == titleOf(1) ? titleOf(0) : titleOf(0) + QStringLiteral(" / ") + titleOf(1);
     content.clock = m_alignment;
     content.columns = m_columns;
     return content;
