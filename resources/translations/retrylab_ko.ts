@@ -19258,10 +19258,6 @@ any level</source>
         <translation>실행 전에 학생이 보는 화면</translation>
     </message>
     <message>
-        <source>Answer</source>
-        <translation>답 보기</translation>
-    </message>
-    <message>
         <source>What the class sees after the run</source>
         <translation>실행 후에 학생이 보는 화면</translation>
     </message>
@@ -19276,6 +19272,11 @@ any level</source>
     <message>
         <source>Open this run in the Lab, where you can replace it with another one</source>
         <translation>이 실행을 실험실에서 엽니다. 거기서 다른 실행으로 바꿀 수 있습니다</translation>
+    </message>
+    <message>
+        <source>Answer</source>
+        <comment>side of a slide</comment>
+        <translation>정답</translation>
     </message>
 </context>
 <context>
