@@ -565,13 +565,13 @@ private:
             if (callRow == m_writer.lastRow())
                 extendLastRow();
             if (hadRows && isUndone)
-                m_changes.showRollback(addForProcess(Kind::Step, event, QStringLiteral("ROLLBACK")));
+                m_changes.showRollback(addForProcess(Kind::Step, event, QStringLiteral("ROLLBACK")), m_at);
             return;
         }
         TraceRow &row = addForProcess(Kind::Step, event, stepCaption(event));
         row.detail = stepResult(step, facts);
         if (hadRows && isUndone)
-            m_changes.showRollback(row);
+            m_changes.showRollback(row, m_at);
         else if (hasRows && !facts.inTransaction && !isUndone)
             showCommit(row, event, step);
     }
@@ -701,7 +701,7 @@ private:
         if (hasCommitted || !event.intact || (m_lastKill.wasInsideStep && m_changes.hasUnshownRows(m_at)))
             showRows(row);
         else if (m_lastKill.hadUncommittedRows && (event.changes || !m_lastKill.wasInsideStep))
-            m_changes.showRollback(row);
+            m_changes.showRollback(row, m_at);
     }
 
     /// For a request that is not traced.

@@ -76,9 +76,13 @@ void TraceChanges::showEffects(TraceRow &row, int at, bool areCharges)
          std::ranges::any_of(m_requests, isRepeated) ? TraceRow::Change::Harmful : TraceRow::Change::Stored);
 }
 
-void TraceChanges::showRollback(TraceRow &row) const
+/// In a narrow trace, the box stands right below the count of emails or charges, which no rollback undoes.
+void TraceChanges::showRollback(TraceRow &row, int at) const
 {
-    show(row, m_database, TimelineText::tr("rolled back"), TraceRow::Change::Unchanged);
+    const Stored stored = storedAt(at + 1);
+    const bool hasEffects = stored.emails > 0 || stored.charges > 0;
+    show(row, m_database, hasEffects ? TimelineText::tr("only DB rolled back") : TimelineText::tr("rolled back"),
+         TraceRow::Change::Unchanged);
 }
 
 } // namespace retrylab

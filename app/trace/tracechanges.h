@@ -30,7 +30,7 @@ public:
 
     void showRows(TraceRow &row, int at);
     void showEffects(TraceRow &row, int at, bool areCharges);
-    void showRollback(TraceRow &row) const;
+    void showRollback(TraceRow &row, int at) const;
     static void show(TraceRow &row, int lane, const QString &text, TraceRow::Change kind);
 
     /// By the last showRows().

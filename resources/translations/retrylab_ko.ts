@@ -12458,6 +12458,10 @@ email</source>
         <source>after %1</source>
         <translation>%1 뒤</translation>
     </message>
+    <message>
+        <source>only DB rolled back</source>
+        <translation>DB만 롤백</translation>
+    </message>
 </context>
 <context>
     <name>TrafficCaption</name>
@@ -19913,6 +19917,13 @@ any level</source>
     <message>
         <source>Starter</source>
         <translation>시작 코드</translation>
+    </message>
+</context>
+<context>
+    <name>retrylab::WakeLock</name>
+    <message>
+        <source>Presenting</source>
+        <translation>발표 중</translation>
     </message>
 </context>
 <context>
