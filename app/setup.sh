@@ -10,7 +10,7 @@ say() { printf '%s\n' "retry-lab: $*" >&2; }
 packages='g++: the C++ compiler
 cmake: configures the build
 ninja-build: runs the build
-qt6-base-dev: Qt 6 (Core, Sql, Widgets, Test)
+qt6-base-dev: Qt 6 (Core, Sql, Widgets, DBus, Test)
 libqt6sql6-sqlite: Qt SQLite driver
 qt6-wayland: Wayland support
 fcitx5-frontend-qt6: typing Korean with fcitx5

@@ -7,6 +7,7 @@ dependencies:
   - peewee
   - sqlalchemy
   - font-ttf-noto-emoji
+  - dbus
   - poppler
   - pandoc
   - nodejs >=22.13

@@ -39,6 +39,7 @@ appstream: validates the AppStream metadata
 fonts-noto-color-emoji: a colour font for the export tests
 poppler-utils: renders exported PDFs in tests
 pandoc: converts the editable notes in tests
+dbus-daemon: a private bus for the test of the screen saver
 fontconfig: locates a font in tests
 nodejs: runs the JavaScript tests
 chromium: runs the browser tests'

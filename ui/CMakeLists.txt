@@ -7,6 +7,9 @@ retrylab_moc(retrylab-ui window)
 target_precompile_headers(retrylab-ui PRIVATE ${RETRYLAB_COMMON_HEADERS} ${RETRYLAB_FEATURE_HEADERS} ${RETRYLAB_WIDGET_HEADERS})
 target_include_directories(retrylab-ui PUBLIC ${CMAKE_CURRENT_SOURCE_DIR})
 target_link_libraries(retrylab-ui PUBLIC retrylab-app Qt6::Widgets PRIVATE retrylab-ui-resources retrylab-ui-hot)
+if(CMAKE_SYSTEM_NAME STREQUAL Linux)
+    target_link_libraries(retrylab-ui PUBLIC Qt6::DBus)
+endif()
 
 # Unlike retrylab_hot_sources(), a target compiles these as one unity group.
 add_library(retrylab-ui-hot OBJECT views/tables/rowsmodel.cpp views/tables/showntable.cpp)

@@ -20,6 +20,9 @@ if(NOT Qt6_FOUND)
     retrylab_reject_qt("Qt 6.4 or later, with Widgets, Sql and the Linguist tools, was not found. "
         "Install it, or set CMAKE_PREFIX_PATH to its folder.")
 endif()
+if(CMAKE_SYSTEM_NAME STREQUAL Linux) # Keeps the screen awake. Qt Gui already loads it there.
+    find_package(Qt6 6.4 REQUIRED COMPONENTS DBus)
+endif()
 find_package(SQLite3 3.35 REQUIRED) # For RETURNING.
 if(NOT TARGET SQLite3::SQLite3) # Its name since CMake 4.3.
     add_library(SQLite3::SQLite3 INTERFACE IMPORTED)

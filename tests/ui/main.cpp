@@ -25,8 +25,10 @@ class StrayWindows : public QObject
 int main(int argc, char *argv[])
 {
     // The offscreen platform's own screen is smaller than the window, and newer Qt restores none larger than its screen.
-    if (argc > 1 && qstrcmp(argv[1], "tst_kept") == 0 && qgetenv("QT_QPA_PLATFORM") == "offscreen")
+    const QByteArray suite = argc > 1 ? argv[1] : "";
+    if ((suite == "tst_kept" || suite == "tst_lecturehall") && qgetenv("QT_QPA_PLATFORM") == "offscreen")
         qputenv("QT_QPA_PLATFORM", "offscreen:configfile=" RETRYLAB_SOURCE_DIR "/tests/support/screen.json");
+    qputenv("DBUS_SESSION_BUS_ADDRESS", "disabled:"); // A presentation must not reach the user's screen saver.
     QApplication app(argc, argv);
     app.setAttribute(Qt::AA_Use96Dpi); // As Qt Test does it: text is as large on every machine.
     StrayWindows strays;

@@ -24,9 +24,9 @@ const auto kPresentationTextSize = QStringLiteral("presentationTextSize");
 /// On a screen of 768 lines; the same part of a larger one unless the user wants another.
 constexpr int kOnSmallScreen = 150;
 
-int sizeForAudience()
+int sizeForAudience(const QScreen &screen)
 {
-    return std::clamp(kOnSmallScreen * QGuiApplication::primaryScreen()->size().height() / 768 / 10 * 10, kOnSmallScreen, 250);
+    return std::clamp(kOnSmallScreen * screen.size().height() / 768 / 10 * 10, kOnSmallScreen, 250);
 }
 
 void applyTextSize(int percent)
@@ -52,7 +52,8 @@ int savedTextSize()
 
 Appearance::Appearance(QWidget *window)
     : QObject(window), m_actions(window, &Appearance::tr), m_schemes(new QActionGroup(this)),
-      m_languages(new QActionGroup(this)), m_schemeMenu(new QMenu(window)), m_languageMenu(new QMenu(window))
+      m_languages(new QActionGroup(this)), m_schemeMenu(new QMenu(window)), m_languageMenu(new QMenu(window)),
+      m_audienceSize(sizeForAudience(*window->screen()))
 {
     m_bigger = m_actions.add({}, QT_TR_NOOP("Larger text"), nullptr, [this] { setTextSize(m_textSize + 10); });
     m_bigger->setShortcuts({QKeySequence(Qt::CTRL | Qt::Key_Plus), QKeySequence(Qt::CTRL | Qt::Key_Equal)});
@@ -127,9 +128,21 @@ void Appearance::setPresenting(bool presenting)
 {
     if (presenting == m_presenting)
         return;
+    followScreen();
     m_presenting = presenting;
     applyScheme(m_scheme, presenting);
     setTextSize(std::exchange(m_otherTextSize, m_textSize));
+}
+
+void Appearance::followScreen()
+{
+    const int before = std::exchange(m_audienceSize, sizeForAudience(*static_cast<QWidget *>(parent())->screen()));
+    if (before == m_audienceSize)
+        return;
+    if (m_presenting && m_textSize == before)
+        setTextSize(m_audienceSize);
+    else if (!m_presenting && m_otherTextSize == before)
+        m_otherTextSize = m_audienceSize;
 }
 
 void Appearance::setLanguage(const QString &language)
@@ -160,7 +173,7 @@ void Appearance::restore()
     m_textSize = savedTextSize();
     setAnimated(QSettings().value(QStringLiteral("animations"), true).toBool());
     const int chosen = QSettings().value(kPresentationTextSize, kOnSmallScreen).toInt();
-    m_otherTextSize = chosen == kOnSmallScreen ? sizeForAudience() : chosen;
+    m_otherTextSize = chosen == kOnSmallScreen ? m_audienceSize : chosen;
     setLanguage(Language::current());
 }
 
@@ -171,7 +184,7 @@ void Appearance::save(QSettings &settings) const
     settings.setValue(QStringLiteral("animations"), isAnimated());
     settings.setValue(QStringLiteral("textSize"), m_presenting ? m_otherTextSize : m_textSize);
     const int forAudience = m_presenting ? m_textSize : m_otherTextSize;
-    settings.setValue(kPresentationTextSize, forAudience == sizeForAudience() ? kOnSmallScreen : forAudience);
+    settings.setValue(kPresentationTextSize, forAudience == m_audienceSize ? kOnSmallScreen : forAudience);
 }
 
 } // namespace retrylab

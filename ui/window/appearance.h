@@ -33,6 +33,8 @@ public:
     void setTextSize(int percent);
     /// Strong contrast, and a text size of its own.
     void setPresenting(bool presenting);
+    /// Adapts the text size of presentations to the window's screen, unless the user has chosen one.
+    void followScreen();
 
     void retranslate();
     void restore();
@@ -50,6 +52,7 @@ private:
     Scheme m_scheme = Scheme::System;
     int m_textSize = 100;
     int m_otherTextSize = 150; ///< That of the presentation; while presenting, that of every day.
+    int m_audienceSize; ///< The default text size of a presentation on the current screen.
     bool m_presenting = false;
 };
 

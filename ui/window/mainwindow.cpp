@@ -22,14 +22,17 @@
 #include "window/help/contexthelp.h"
 #include "window/help/helpmenu.h"
 #include "window/labstatus.h"
+#include "window/latinkeys.h"
 #include "window/lecturemenu.h"
 #include "window/lessonsmenu.h"
 #include "window/messagebar.h"
 #include "window/pages.h"
 #include "window/runbar.h"
 #include "window/runcontrols.h"
+#include "window/screenfitter.h"
 #include "window/speedmenu.h"
 #include "window/statusline.h"
+#include "window/wakelock.h"
 #include "window/windowzoom.h"
 #include "window/workkeeper.h"
 
@@ -137,6 +140,9 @@ MainWindow::MainWindow(const QString &workerProgram, QWidget *parent)
     setAcceptDrops(true);
     new ContextHelp(this);
     m_zoom = new WindowZoom(*this);
+    m_wakeLock = new WakeLock(this);
+    new LatinKeys(*this);
+    connect(new ScreenFitter(*this), &ScreenFitter::screenChanged, m_appearance, &Appearance::followScreen);
     retranslate();
     resize(QSize(1366, 768).boundedTo(screen()->availableSize()));
 }
@@ -514,6 +520,7 @@ void MainWindow::setPresenting(bool presenting)
     statusBar()->setVisible(!presenting);
     m_router.pages().setPresenting(presenting);
     m_zoom->setEnabled(!presenting);
+    m_wakeLock->setHeld(presenting);
     m_tools->buttonFor(m_present)->setVisible(presenting);
     if (presenting) {
         m_present->setShortcuts({Qt::Key_F11, Qt::Key_Escape});

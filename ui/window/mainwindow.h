@@ -30,6 +30,7 @@ class RunControls;
 class RunFiles;
 class RunList;
 class StatusLine;
+class WakeLock;
 class WindowZoom;
 class WorkKeeper;
 
@@ -115,6 +116,7 @@ private:
     RunBar *m_tools;
     QToolButton *m_whatIf = nullptr;
     WindowZoom *m_zoom;
+    WakeLock *m_wakeLock;
     StatusLine *m_status;
     std::pair<quint64, int> m_toldInRun; ///< The last error: of which run, and after how many events.
 };
