@@ -56,6 +56,12 @@ QStringList choicesOf(const CrashQuestion &question)
     return QStringList{u"0"_s, u"1"_s, PredictionText::tr("2 or more")} + corrupt;
 }
 
+QChar choiceKey(const CrashQuestion &question, int place)
+{
+    // A 3 for "corrupt" would be taken for a count.
+    return (question.topic == Topic::Count ? QStringView(u"012X") : QStringView(u"12345")).at(place);
+}
+
 QString answerLabel(const CrashQuestion &question)
 {
     if (question.topic == Topic::RowsAfterCrash)

@@ -10,6 +10,8 @@ inline constexpr int maxChoices = 5;
 
 /// The labels of the choices, in the current language. Exactly one is correct, however the run ends.
 QStringList choicesOf(const CrashQuestion &question);
+/// The key that chooses an option. A count is answered by its digit, and other options are numbered from 1.
+QChar choiceKey(const CrashQuestion &question, int place);
 /// Names what was asked for, before its answer: "Last reply:".
 QString answerLabel(const CrashQuestion &question);
 /// The index of the choice that is correct in this state.

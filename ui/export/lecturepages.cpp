@@ -171,7 +171,8 @@ QList<PageColumn> questionPages(Scheme scheme, const Slide &slide, const SavedRu
     page.addText(number, {18, 1});
     page.addText(markedTitle(slide.title, slide.options), {44, 1, QFont::Bold});
     page.addText(slide.caption, {26, 3});
-    page.addText(settingsText(run), {19, 2});
+    if (!slide.captionHasSettings)
+        page.addText(settingsText(run), {24, 4});
     poll.addText(questionText(slide), {28, 2, QFont::Bold});
     poll.addText(choicesText(slide), {28, 1});
     const QSizeF room(kSlideWidth, kSlideBottom - 28 - page.height() - poll.height());
@@ -330,7 +331,9 @@ QList<Figure> slideFigures(const SavedRun &run, qsizetype number, NotesFigure wh
 {
     if (run.isText())
         return {withOrigin(textSlideFigure(run, scheme, size), run, number)};
-    const QStringList settings = size.width() > kHalfSlideSize.width() ? QStringList{settingsText(run)} : stepSettings(run);
+    QStringList settings;
+    if (!slideOf(run).captionHasSettings)
+        settings = size.width() > kHalfSlideSize.width() ? QStringList{settingsText(run)} : stepSettings(run);
     SlidePicture picture = which == NotesFigure::Question ? SlidePicture::ofQuestion(run, scheme, size, settings)
                                                           : SlidePicture::ofAnswer(run, slideAnswerOf(run), scheme, size);
     QList<Figure> figures = figuresOfPicture(std::move(picture), size.width(), scheme);

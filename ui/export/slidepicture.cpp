@@ -18,6 +18,7 @@ namespace {
 
 // Multiples of the size of a figure's text, which is 12 pixels.
 constexpr qreal kLargestSlideScale = 1.9, kSlideLabelScale = 1.6, kLargestTraceScale = 21.0 / 12, kSmallestTraceScale = 14.0 / 12;
+constexpr qreal kLargestStepsScale = 28.0 / 12;
 constexpr qreal kSmallestTableScale = 15.0 / 12; ///< Below this, a table omits rows instead.
 constexpr qreal kMinTraceWidth = 340;            ///< Before it is scaled.
 constexpr qreal kMinSlideTablesShare = 0.33, kMaxSlideTablesShare = 0.42;
@@ -131,7 +132,7 @@ void SlidePicture::addSteps(const Recording &run)
 {
     const int pixels = m_look.font.pixelSize();
     const StepColumns steps = StepColumns::fitted(stepListWithFault(run.experiment), m_look.font, m_free.size(),
-                                                  qRound(pixels * kSmallestTraceScale), qRound(pixels * kLargestSlideScale));
+                                                  qRound(pixels * kSmallestTraceScale), qRound(pixels * kLargestStepsScale));
     // Only a design of dozens of steps does not fit in the smallest font.
     const qreal scale = std::min({1.0, m_free.width() / steps.size().width(), m_free.height() / steps.size().height()});
     const QSizeF shown = steps.size() * scale;

@@ -179,6 +179,8 @@ Slide slideOf(const SavedRun &run)
     if (run.isText())
         return slide;
     slide.interventions = interventionsIn(run.recording);
+    slide.captionHasSettings = scenario && scenario->isInChapter() && slide.caption == scenario->caption() &&
+                               slide.interventions.isEmpty() && !run.comparedRun;
     const Moment end = endOf(run.recording);
     slide.answerTitle = run.answerTitle.simplified();
     if (scenario && scenario->holdsFor(end)) {

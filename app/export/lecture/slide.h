@@ -19,10 +19,11 @@ struct Slide
     QString conclusion; ///< Shown only at the end. May be empty.
     SlideOptions options = {};
     std::optional<CrashQuestion> prediction = {};
-    qsizetype askedAt = 1;          ///< The number of events before the question. It is 1 or a key moment.
-    QStringList interventions = {}; ///< Shown with the settings.
-    QString answerTitle = {};       ///< The lesson, which replaces the title at the end. May be empty.
-    QString conditions = {};        ///< Of the power cut that the conclusion is about. Empty if there is none.
+    qsizetype askedAt = 1;           ///< The number of events before the question. It is 1 or a key moment.
+    QStringList interventions = {};  ///< Shown with the settings.
+    QString answerTitle = {};        ///< The lesson, which replaces the title at the end. May be empty.
+    QString conditions = {};         ///< Of the power cut that the conclusion is about. Empty if there is none.
+    bool captionHasSettings = false; ///< With the steps, the caption states all that decides the result, so no list repeats it.
 
     /// The conclusion as a class is shown it.
     QString fullConclusion() const { return conditions.isEmpty() ? conclusion : conditions + u' ' + conclusion; }

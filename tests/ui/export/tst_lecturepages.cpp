@@ -190,6 +190,24 @@ private Q_SLOTS:
         QVERIFY2(small.isEmpty(), qPrintable(small.join('\n')));
     }
 
+    void questionsAreLargeAndStateTheirSettingsOnce()
+    {
+        for (const QString &language : Language::all()) {
+            Language::use(language);
+            for (const SavedRun &step : m_chapter + QList{m_own[1]}) {
+                if (step.isText())
+                    continue;
+                const Document slides = lectureSlides({step}, Scheme::Light);
+                QCOMPARE(textOf(slides, 0).contains(squeezed(stepSettings(step).constFirst())), step.scenario.isEmpty());
+                const auto probe = TextProbe::of(slides.pageSize, slides.pages[0]);
+                for (const TextProbe::Word &word : probe->words()) {
+                    const bool isSlideNumber = word.box.top() < 45;
+                    QVERIFY2(isSlideNumber || heightOf(word) >= 24, qPrintable(slideTitle(step) + ": " + word.text));
+                }
+            }
+        }
+    }
+
     FULL_ONLY void theTableOfGuaranteesIsLegibleInPowerPoint()
     {
         const auto steps = withComputedSlides({*std::ranges::find_if(m_chapter, &SavedRun::isGuaranteeTable)});

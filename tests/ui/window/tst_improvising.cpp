@@ -145,6 +145,7 @@ private Q_SLOTS:
     void votesOutlastAWhatIfAndTheQuestionReturns()
     {
         start("lost-reply");
+        moveMouse();
         click<QCheckBox>("countHands");
         for (const char *choice : {"predict1", "predict2", "predict2"})
             click<QPushButton>(choice);

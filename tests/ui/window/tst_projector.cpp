@@ -3,6 +3,7 @@
 #include "model/experiment/clientmode.h"
 #include "narration/powercuttext.h"
 #include "pages/lab/presentation/runlist.h"
+#include "support/i18n/contexts.h"
 #include "support/samplelecture.h"
 #include "ui/window/legibility.h"
 #include "ui/window/revealcheck.h"
@@ -85,7 +86,8 @@ class TestProjector : public QObject, private WindowTest
         // The run controls of a what-if take their room from the picture.
         const int below = m_window->height() - picture->mapTo(m_window.get(), QPoint()).y();
         const int room = isShown("designs") ? below : std::min(below, picture->height());
-        if (picture->isVisible() && room * 100 < m_window->height() * 70)
+        const bool onlyAsks = isAsking() && !isShown("designs") && !diagram().isVisible();
+        if (picture->isVisible() && room * 100 < m_window->height() * (onlyAsks ? 55 : 70))
             problems << QStringLiteral("the picture has only %1% of the height").arg(room * 100 / m_window->height());
         for (const StepDiagram *steps : picture->findChildren<StepDiagram *>()) {
             const QSizeF size = StepColumns(steps->list(), steps->font(), steps->height()).size();
@@ -133,6 +135,25 @@ class TestProjector : public QObject, private WindowTest
         return problems;
     }
 
+    /// The back row can read the conditions, the question and the options.
+    QStringList questionProblems() const
+    {
+        const int least = std::min(m_window->width() * 24 / 1280, m_window->height() * 24 / 720);
+        const QRegularExpression names("^(caption|headlineText|headlineDetail|predict.)$");
+        QStringList problems;
+        for (const QWidget *part : m_window->view().findChildren<QWidget *>(names)) {
+            if (part->isVisible() && part->fontInfo().pixelSize() < least)
+                problems << QStringLiteral("%1 has %2 pixels").arg(part->objectName()).arg(part->fontInfo().pixelSize());
+        }
+        const auto *steps = m_window->view().findChild<StepDiagram *>();
+        QFont font = steps->font();
+        font.setPixelSize(least);
+        const QSizeF size = StepColumns(steps->list(), font, steps->height()).size();
+        if (size.width() > steps->width() || size.height() > steps->height() + 1)
+            problems << "the steps are smaller than the conditions";
+        return problems;
+    }
+
     void inspectRun(const QString &stop, RevealCheck &reveal)
     {
         inspect(stop);
@@ -150,6 +171,8 @@ class TestProjector : public QObject, private WindowTest
         QTRY_VERIFY2(isAsking() && !now().kill(), qPrintable(scenario.id()));
         QCOMPARE(label("slideTitle"), markedTitle(scenario.title(), scenario.options()));
         savePicture(step + "-question");
+        for (const QString &problem : questionProblems())
+            m_problems << step + ": " + problem;
         const QRect titlePlace = find<QWidget>("slideTitle")->geometry();
         RevealCheck reveal;
         int presses = 0;
@@ -158,7 +181,9 @@ class TestProjector : public QObject, private WindowTest
             const bool showsSteps = now().eventCount() <= 1;
             QVERIFY(!isShown("why") && !isShown("designs") && !isShown("exitLecture"));
             QCOMPARE(label("caption"), scenario.caption());
-            QCOMPARE(isShown("slideSettings"), showsSteps);
+            for (const char *name : {"slideSettings", "countHands", "goOnUnasked", "reconcile"})
+                QVERIFY2(!isShown(name), name);
+            QVERIFY(!diagram().overview().scene().texts().contains(TimelineText::tr("Kill")));
             QCOMPARE(isShown("headline"), isAsking());
             QCOMPARE(isShown("caption"), showsSteps || !isAsking());
             inspectRun(step + '-' + QString::number(presses), reveal);
@@ -170,7 +195,7 @@ class TestProjector : public QObject, private WindowTest
         inspectRun(step + "-end", reveal);
         QCOMPARE(find<QWidget>("slideTitle")->geometry(), titlePlace);
         QCOMPARE(label("caption"), QString(cutConditionsSentence(now()) + u' ' + scenario.conclusion()).trimmed());
-        QVERIFY(isShown("caption") && !isShown("headline") && !isShown("slideSettings"));
+        QVERIFY(isShown("caption") && !isShown("headline") && !isShown("slideSettings") && !isShown("reconcile"));
         QCOMPARE(label("slideTitle"), scenario.answerTitle());
         QCOMPARE(isShown("layers"), scenario.options().showsStorage);
         if (scenario.experiment().design.hasOutbox() && !isShown("outbox"))
@@ -291,8 +316,7 @@ private Q_SLOTS:
         QTRY_VERIFY(isAsking());
         QVERIFY(!isShown("designs") && !isShown("tools") && !isShown("code"));
         QVERIFY(!find<QToolButton>("showExplanationButton")->isEnabled());
-        QVERIFY(isShown("emailService"));
-        QCOMPARE(label("emailService"), "The email service deduplicates by message ID.");
+        QVERIFY(label("caption").contains("The email service deduplicates by message ID.") && !isShown("emailService"));
         QVERIFY(!isShown("showCodeButton"));
         QTest::mouseMove(m_window->windowHandle(), {300, 300});
         click<QToolButton>("showCodeButton");
@@ -319,6 +343,7 @@ private Q_SLOTS:
         key(Qt::Key_PageDown);
         QTRY_VERIFY(!now().experiment().receiverRecognises && isAsking());
         QVERIFY(!isShown("why"));
+        QVERIFY(isShown("emailService"));
         QCOMPARE(label("emailService"), "The email service does not deduplicate.");
         inspect("what-if-question");
         QTRY_VERIFY(!m_window->view().awaitsResults());

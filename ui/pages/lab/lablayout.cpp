@@ -110,7 +110,11 @@ bool LabLayout::eventFilter(QObject *watched, QEvent *event)
 void LabLayout::fitHeader()
 {
     HeadlineBar &headline = m_columns.trace->headline();
+    const bool onlyAsks = presentsLecture() && m_lectureView == View::Question && m_columns.setup->isHidden();
+    headline.setSpacious(onlyAsks);
     headline.fitToWindow();
+    if (m_caption)
+        m_caption->setSpacious(onlyAsks && m_header == Header::Full);
     if (m_caption) // The sentence and the headline take the same room, so that the picture stays in its place.
         m_caption->setSentenceHeight(m_header == Header::Full       ? std::nullopt
                                      : m_header == Header::Sentence ? std::optional(headline.height() + kPageSpacing)
@@ -216,6 +220,8 @@ void LabLayout::addCaption(CaptionBar *caption)
     m_caption = caption;
     connect(caption, &CaptionBar::gridToggled, this, &LabLayout::gridToggled);
     connect(caption, &CaptionBar::exitWanted, this, &LabLayout::exitWanted);
+    connect(caption, &CaptionBar::controlsShownChanged, m_columns.trace, &TraceColumn::setControlsShown);
+    connect(caption, &CaptionBar::controlsShownChanged, m_columns.tables, &TableColumn::setControlsShown);
     connect(caption, &CaptionBar::stepEntered, this, [this] {
         m_toggles.closeLecturePanels();
         if (m_isOnSlide)
@@ -292,8 +298,10 @@ void LabLayout::showDiagram(bool shown)
         connect(&m_settings, &ExperimentModel::changed, m_diagram, &QuestionDiagram::setExperiment);
         boxOf(m_content).insertWidget(0, m_diagram, 1);
     }
-    if (m_diagram)
-        m_diagram->setVisible(shown);
+    if (!m_diagram)
+        return;
+    m_diagram->setNamesService(!presentsLecture() || m_header != Header::Full); // A step's conditions already do.
+    m_diagram->setVisible(shown);
 }
 
 void LabLayout::updateVisibility()

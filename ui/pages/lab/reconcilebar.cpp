@@ -57,6 +57,16 @@ void ReconcileBar::setNarrow(bool narrow)
     m_differences->setWordWrap(!narrow);
 }
 
+void ReconcileBar::setBlank(bool blank)
+{
+    for (QWidget *part : std::initializer_list<QWidget *>{m_differences, m_reconcile}) {
+        QSizePolicy policy = part->sizePolicy();
+        policy.setRetainSizeWhenHidden(true);
+        part->setSizePolicy(policy);
+        part->setHidden(blank);
+    }
+}
+
 void ReconcileBar::updateColor()
 {
     QPalette ink = palette();

@@ -20,6 +20,8 @@ public:
     void showMoment(const Moment &moment, bool canReconcile);
     /// Puts the button below the text, and makes the size independent of that text.
     void setNarrow(bool narrow);
+    /// A blank bar keeps its room, so that the tables above stay in place.
+    void setBlank(bool blank);
     /// Otherwise a scroll area would scroll before it shrinks the tables.
     bool hasHeightForWidth() const override { return false; }
 

@@ -94,6 +94,11 @@ void TableColumn::setSlideQuestion(std::optional<Counted> counted)
     fitFont();
 }
 
+void TableColumn::setControlsShown(bool shown)
+{
+    m_reconcile->setBlank(!shown);
+}
+
 void TableColumn::setLayers(LayersView *layers)
 {
     if (m_layers)

@@ -33,6 +33,8 @@ public:
     void setParts(bool showsTables, bool showsLayers);
     /// For a slide: only the tables that the question is about, in a column of fixed width.
     void setSlideQuestion(std::optional<Counted> counted);
+    /// A slide hides the reconciliation.
+    void setControlsShown(bool shown);
     QAction *deleteAction() const { return m_delete; }
     /// How much of `total` it should get in a presentation.
     int presentedWidth(int total) const;

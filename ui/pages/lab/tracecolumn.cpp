@@ -146,6 +146,12 @@ void TraceColumn::setOnSlide(bool isOnSlide, bool showsCutOutcomes)
     showTab();
 }
 
+void TraceColumn::setControlsShown(bool shown)
+{
+    m_headline->setControlsShown(shown);
+    m_timeline->setKillButtonsShown(shown);
+}
+
 void TraceColumn::setLevelsOffered(bool offered)
 {
     if (offered == m_tabs->isTabEnabled(Levels))

@@ -49,6 +49,8 @@ public:
     QBoxLayout &header() const { return *m_header; }
     /// Puts the storage layers back after a slide has shown them beside the trace.
     void restoreLayers();
+    /// A slide hides the buttons of a poll and those that kill a worker.
+    void setControlsShown(bool shown);
     /// A slide has no tabs, and lists the outcomes of a power cut only on request.
     void setOnSlide(bool isOnSlide, bool showsCutOutcomes);
     /// The grid gives away the outcomes, so it may have to wait for a prediction.

@@ -1,5 +1,7 @@
 #include "views/explanation/headlinebar.h"
 
+#include "views/explanation/answerbutton.h"
+#include "widgets/audiencesize.h"
 #include "widgets/fittedlabel.h"
 #include "widgets/screenreader.h"
 #include "widgets/theme.h"
@@ -16,6 +18,17 @@
 #include <utility>
 
 namespace retrylab {
+
+namespace {
+
+void setFontPixels(QWidget &widget, int pixels)
+{
+    QFont sized = widget.font();
+    sized.setPixelSize(pixels);
+    widget.setFont(sized);
+}
+
+} // namespace
 
 HeadlineBar::HeadlineBar(QWidget *parent)
     : QWidget(parent), m_sign(new QLabel), m_text(new FittedLabel), m_detail(new FittedLabel), m_feedback(new FittedLabel),
@@ -51,7 +64,7 @@ HeadlineBar::HeadlineBar(QWidget *parent)
     layout->addLayout(m_words, 5);
     layout->addLayout(m_choicesBeside);
     for (int place = 0; place < int(m_choices.size()); ++place) {
-        auto *button = new QPushButton;
+        auto *button = new AnswerButton;
         button->setObjectName(QStringLiteral("predict%1").arg(place));
         button->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Expanding);
         button->setFont(bold);
@@ -123,7 +136,17 @@ void HeadlineBar::fitToWindow()
     if (m_isInColumn)
         return fitColumn();
     const int row = std::clamp(window()->height() * 2 / 19, 56, 220);
-    setFixedHeight(m_isCompact ? row * 6 / 5 : m_hasChoicesBelow ? (row * 3 + 1) / 2 : row); // On a slide, nothing may move.
+    if (m_isCompact) // Above a run on a slide, nothing may move.
+        setFixedHeight(m_isSpacious && m_question ? row * (m_detail->isHidden() ? 8 : 10) / 5 : row * 19 / 15);
+    else
+        setFixedHeight(m_hasChoicesBelow ? (row * 3 + 1) / 2 : row);
+}
+
+int HeadlineBar::rowHeight() const
+{
+    if (m_hasChoicesBelow)
+        return height() * 2 / 3;
+    return m_isCompact ? height() * 15 / 19 : height();
 }
 
 void HeadlineBar::setInColumn(bool inColumn)
@@ -174,17 +197,28 @@ void HeadlineBar::setCompact(bool compact)
         return;
     placeChoices();
     fitToWindow();
+    showVotes();
 }
 
-/// Three short choices fit beside the question. More get a row of their own, except for four in a wide, compact bar.
+void HeadlineBar::setSpacious(bool spacious)
+{
+    if (std::exchange(m_isSpacious, spacious) == spacious)
+        return;
+    fitToWindow();
+    fitFont();
+}
+
+void HeadlineBar::setControlsShown(bool shown)
+{
+    if (std::exchange(m_showsControls, shown) != shown)
+        showVotes();
+}
+
+/// Three choices fit beside the question. More get a row of their own, and so do those on a slide.
 void HeadlineBar::placeChoices()
 {
-    constexpr int widthForFour = 56, charactersBeside = 24; // The width is in line heights.
-    const QStringList choices = m_question ? choicesOf(*m_question) : QStringList();
-    const qsizetype count = choices.size();
-    const bool fitsFour = m_isCompact && window()->width() >= widthForFour * fontMetrics().height() &&
-                          choices.join(QString()).size() <= charactersBeside;
-    if (const bool below = m_isInColumn || count > (fitsFour ? 4 : 3); std::exchange(m_hasChoicesBelow, below) != below) {
+    const qsizetype count = m_question ? choicesOf(*m_question).size() : 0;
+    if (const bool below = m_isInColumn || count > (m_isCompact ? 0 : 3); std::exchange(m_hasChoicesBelow, below) != below) {
         QList<QWidget *> parts(m_choices.begin(), m_choices.end());
         for (QWidget *part : parts << m_feedback << m_next) {
             (below ? m_choicesBeside : m_choicesBelow)->removeWidget(part);
@@ -238,16 +272,18 @@ void HeadlineBar::returnFocus()
 void HeadlineBar::showVotes()
 {
     const bool isClass = m_class->isChecked();
-    const QStringList choices = choicesOf(m_question.value_or(CrashQuestion()));
+    const CrashQuestion question = m_question.value_or(CrashQuestion());
+    const QStringList choices = choicesOf(question);
     const QString withVotes = m_hasChoicesBelow ? QStringLiteral("%1 ↑ %2") : QStringLiteral("%1\n↑ %2");
+    const QString action = isClass ? tr("Add one vote for this answer") : tr("Make this prediction and see the result");
     for (int place = 0; place < choices.size(); ++place) {
         const QString &choice = choices[place];
-        m_choices[std::size_t(place)]->setText(isClass ? withVotes.arg(choice).arg(m_hands[std::size_t(place)]) : choice);
-        m_choices[std::size_t(place)]->setShortcut(Qt::Key(Qt::Key_0 + place)); // After setText(), which resets the shortcut.
-        const QString action = isClass ? tr("Add one vote for this answer") : tr("Make this prediction and see the result");
-        m_choices[std::size_t(place)]->setToolTip(QStringLiteral("%1 (%2)").arg(action).arg(place));
+        const QChar key = choiceKey(question, place);
+        m_choices[std::size_t(place)]->setChoice(key, isClass ? withVotes.arg(choice).arg(m_hands[std::size_t(place)]) : choice);
+        m_choices[std::size_t(place)]->setToolTip(QStringLiteral("%1 (%2)").arg(action).arg(key));
     }
-    m_continue->setVisible(m_question && (isClass || m_maySkip));
+    m_class->setVisible(m_question && (isClass || m_showsControls));
+    m_continue->setVisible(m_question && (isClass || (m_maySkip && m_showsControls)));
     m_continue->setText(isClass ? tr("See what happens") : tr("Skip"));
 }
 
@@ -259,7 +295,6 @@ void HeadlineBar::update()
     if (!(focusWidget() == m_next ? offersNext : asks))
         returnFocus();
     placeChoices();
-    m_class->setVisible(asks);
     m_next->setVisible(offersNext);
     m_class->setText(tr("Count hands"));
     m_class->setToolTip(tr("Poll the class: click an answer once for each raised hand"));
@@ -272,6 +307,8 @@ void HeadlineBar::update()
     m_detail->setVisible(m_isInColumn || !detail.isEmpty());
     m_feedback->setVisible(!asks && (m_isInColumn || !m_feedbackText.isEmpty()));
     showVerdict();
+    if (m_isCompact)
+        fitToWindow();
     fitFont();
     speakText();
 }
@@ -287,7 +324,7 @@ void HeadlineBar::speakText()
     if (m_question && !listsChoices)
         parts << tr("Press 0, 1 or 2 to answer.");
     for (int place = 0; listsChoices && place < choices.size(); ++place)
-        parts << tr("Press %1 for %2.").arg(place).arg(choices[place]);
+        parts << tr("Press %1 for %2.").arg(choiceKey(*m_question, place)).arg(choices[place]);
     parts.removeAll(QString());
     speak(*this, parts.join(u' '), isTurningPoint ? Speak::AtOnce : Speak::Debounced);
 }
@@ -313,34 +350,58 @@ void HeadlineBar::showVerdict()
     }
 }
 
+void HeadlineBar::setChoicePixels(int pixels)
+{
+    for (AnswerButton *choice : m_choices)
+        setFontPixels(*choice, pixels);
+}
+
 void HeadlineBar::fitFont()
 {
-    const auto setPixels = [](QWidget *widget, int pixels) {
-        QFont sized = widget->font();
-        sized.setPixelSize(pixels);
-        widget->setFont(sized);
-    };
     const int pixels = fontInfo().pixelSize();
-    setPixels(m_sign, m_isInColumn ? pixels * 2 : std::max(10, rowHeight() * 2 / 5));
-    for (QPushButton *choice : m_choices) {
-        setPixels(choice,
-                  m_isInColumn ? pixels : std::max(10, m_isCompact && m_hasChoicesBelow ? height() / 5 : rowHeight() / 4));
-    }
-    auto *rows = static_cast<QVBoxLayout *>(layout());
+    setFontPixels(*m_sign, m_isInColumn ? pixels * 2 : std::max(10, rowHeight() * 2 / 5));
     const int feedbackStretch = m_next->isHidden() ? 2 : 4; // It shares its room with that button.
-    static_cast<QBoxLayout *>(rows->itemAt(0)->layout())
+    static_cast<QBoxLayout *>(layout()->itemAt(0)->layout())
         ->setStretch(1, m_isInColumn || m_feedback->isHidden() ? 0 : feedbackStretch);
-    if (m_isInColumn)
-        return fitColumn();
-    const int least = std::min(pixels, std::max(8, rowHeight() * 4 / 25)); // Smaller only with very large text.
-    const bool mayWrap = m_question && !(m_isCompact && m_hasChoicesBelow);
+    if (m_isInColumn) {
+        setChoicePixels(pixels);
+        fitColumn();
+    } else if (m_isCompact && m_question) {
+        fitCompactQuestion();
+    } else {
+        fitRow();
+    }
+}
+
+void HeadlineBar::fitRow()
+{
+    const int row = rowHeight();
+    const int least = std::min(fontInfo().pixelSize(), std::max(8, row * 4 / 25)); // Smaller only with very large text.
+    const int forAudience = std::min(row / 3, audiencePixels(*window()));
+    auto *rows = static_cast<QVBoxLayout *>(layout());
     rows->setStretch(0, 2);
     rows->setStretch(1, m_hasChoicesBelow ? 1 : 0);
-    m_words->setStretch(0, mayWrap ? 10 : 7);
+    m_words->setStretch(0, 7);
     m_words->setStretch(1, 5);
-    m_text->setPixelRange(least, rowHeight() * 2 / 5);
-    m_detail->setPixelRange(least, m_question && !mayWrap ? rowHeight() / 3 : rowHeight() * 2 / 9);
-    m_feedback->setPixelRange(least, rowHeight() / 3); // A class reads its votes from the back of the room.
+    setChoicePixels(std::max(10, forAudience));
+    m_text->setPixelRange(least, row * 2 / 5);
+    m_detail->setPixelRange(least, m_question ? forAudience : row * 2 / 9);
+    m_feedback->setPixelRange(least, row / 3); // A class reads its votes from the back of the room.
+}
+
+/// The question, its second line and the choices each get a row of the bar's full width.
+void HeadlineBar::fitCompactQuestion()
+{
+    const int unit = std::min(audiencePixels(*window()), height() * 4 / 15);
+    const int choices = m_isSpacious ? unit * 9 / 4 : unit * 7 / 5;
+    auto *rows = static_cast<QVBoxLayout *>(layout());
+    rows->setStretch(0, height() - choices);
+    rows->setStretch(1, choices);
+    m_words->setStretch(0, m_isSpacious ? 4 : 1);
+    m_words->setStretch(1, m_isSpacious ? 3 : 1);
+    setChoicePixels(m_isSpacious ? unit * 9 / 8 : unit);
+    m_text->setPixelRange(unit / 2, unit * 4 / 3);
+    m_detail->setPixelRange(unit / 2, unit);
 }
 
 void HeadlineBar::resizeEvent(QResizeEvent *event)

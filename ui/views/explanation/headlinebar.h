@@ -13,6 +13,7 @@ class QVBoxLayout;
 
 namespace retrylab {
 
+class AnswerButton;
 class FittedLabel;
 
 /// The large sentence at the top of the page that describes the current moment. After a crash it can ask a question instead, and
@@ -41,8 +42,12 @@ public:
     void setInColumn(bool inColumn);
     /// In a column, the bar usually keeps room for a longer text and for buttons, so that nothing below it moves.
     void setReservesRoom(bool reserves);
-    /// A compact bar grows only a little for a row of choices.
+    /// A compact bar has the same height with and without a row of choices.
     void setCompact(bool compact);
+    /// On a slide that only asks, a compact bar gives its question more room.
+    void setSpacious(bool spacious);
+    /// Whether Skip and Count hands are offered. They stay while hands are being counted.
+    void setControlsShown(bool shown);
     /// Whether the text fits without being cut off.
     bool isWhole() const;
 
@@ -65,19 +70,23 @@ private:
     void speakText();
     void showVotes();
     void placeChoices();
-    int rowHeight() const { return m_hasChoicesBelow ? height() * 2 / 3 : m_isCompact ? height() * 5 / 6 : height(); }
+    /// The height of the text, without a row of choices.
+    int rowHeight() const;
     void fitColumn();
+    void fitRow();
+    void fitCompactQuestion();
+    void setChoicePixels(int pixels);
     void showVerdict();
 
     QLabel *m_sign;
     FittedLabel *m_text, *m_detail, *m_feedback;
-    std::array<QPushButton *, maxChoices> m_choices;
+    std::array<AnswerButton *, maxChoices> m_choices;
     QCheckBox *m_class;
     QPushButton *m_continue, *m_next;
     QVBoxLayout *m_words, *m_pollControls;
     QHBoxLayout *m_choicesBeside, *m_choicesBelow;
     bool m_hasChoicesBelow = false;
-    bool m_isCompact = false, m_isInColumn = false;
+    bool m_isCompact = false, m_isInColumn = false, m_isSpacious = false, m_showsControls = true;
     bool m_maySkip = true, m_reservesRoom = true;
     Headline m_headline;
     QString m_feedbackText, m_questionNote;

@@ -68,7 +68,7 @@ Scene RunPicture::overview(const SceneFont &font, SceneOptions options) const
     options.showsWorkers = showsWorkers && options.isInteractive && hasSeveralOperations(model->experiment());
     options.hidesOutcomes = hidesOutcomes;
     options.traffic = traffic;
-    options.traffic.canKill = traffic.canKill && options.isInteractive;
+    options.traffic.canKill = traffic.canKill && options.isInteractive && !hidesKillButtons;
     return hasTrace() ? layOutRequestHeading(*model, font, options, tracedRequest()) : layOutTraffic(*model, font, options);
 }
 

@@ -12,12 +12,13 @@ struct RunPicture
 {
     const TimelineModel *model = nullptr;
     qsizetype position = RunTrace::end;
-    bool hidesLaterRows = false; ///< Otherwise the rows after `position` are there to be selected.
-    bool followsRun = false;     ///< The window shows each event as it comes.
-    int selectedRequest = -1;    ///< By its number in the assessment.
-    int expectedRequest = -1;    ///< The default of a presented run, whose trace must not change between clicks.
-    bool showsWorkers = false;   ///< If the settings give the run several requests.
-    bool hidesOutcomes = false;  ///< A question is open.
+    bool hidesLaterRows = false;   ///< Otherwise the rows after `position` are there to be selected.
+    bool followsRun = false;       ///< The window shows each event as it comes.
+    int selectedRequest = -1;      ///< By its number in the assessment.
+    int expectedRequest = -1;      ///< The default of a presented run, whose trace must not change between clicks.
+    bool showsWorkers = false;     ///< If the settings give the run several requests.
+    bool hidesOutcomes = false;    ///< A question is open.
+    bool hidesKillButtons = false; ///< On a slide.
     TrafficOptions traffic = {};
     TraceOptions traceOptions = {};
 

@@ -181,6 +181,12 @@ void TimelineView::setTrafficOptions(const TrafficOptions &options)
         invalidate();
 }
 
+void TimelineView::setKillButtonsShown(bool shown)
+{
+    m_picture.hidesKillButtons = !shown;
+    invalidate();
+}
+
 void TimelineView::setPresented(bool isPresented)
 {
     m_picture.hidesLaterRows = isPresented;

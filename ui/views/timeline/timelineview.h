@@ -53,6 +53,7 @@ public:
     int tracedRequest() const;
 
     void setTrafficOptions(const TrafficOptions &options);
+    void setKillButtonsShown(bool shown);
     /// For an audience, the text is large, and the rows after the position are hidden.
     void setPresented(bool isPresented);
     /// The run that a presented one is expected to become. Its rows and its `requests` cells keep their room from the start.

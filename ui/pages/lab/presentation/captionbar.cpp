@@ -2,6 +2,7 @@
 
 #include "export/lecture/settingstext.h"
 #include "export/lecture/slide.h"
+#include "widgets/audiencesize.h"
 #include "widgets/fittedlabel.h"
 #include "widgets/scaledfont.h"
 #include "widgets/screenreader.h"
@@ -184,6 +185,12 @@ void CaptionBar::setPresentedHeight(int height)
         fitText();
 }
 
+void CaptionBar::setSpacious(bool spacious)
+{
+    m_isSpacious = spacious;
+    fitText();
+}
+
 void CaptionBar::setSentenceHeight(std::optional<int> height)
 {
     if (std::exchange(m_sentenceHeight, height) != height)
@@ -235,7 +242,8 @@ void CaptionBar::refresh()
     m_text->setVisible(hasRoom &&
                        (m_experiment || !m_text->text().isEmpty())); // A run without a caption may still get a conclusion.
     m_title->setVisible(m_count > 0);
-    m_buttons->setVisible(m_count > 0 && (m_areControlsWanted || m_areControlsPinned));
+    const bool showsControls = m_count == 0 || m_areControlsWanted || m_areControlsPinned;
+    m_buttons->setVisible(m_count > 0 && showsControls);
     m_buttons->setFont(scaledFont(font(), kCaptionButtonScale));
     m_buttons->setFixedHeight(fontMetrics().height() * 3 / 2);
     m_title->setFixedHeight(fontMetrics().height() * 2);
@@ -252,6 +260,8 @@ void CaptionBar::refresh()
     m_previous->setToolTip(tr("Go back to the previous key moment (Page Up)"));
     m_next->setAccessibleName(tr("Next"));
     m_next->setToolTip(tr("Continue to the next key moment (Page Down)"));
+    if (std::exchange(m_showsControls, showsControls) != showsControls)
+        Q_EMIT controlsShownChanged(showsControls);
 }
 
 int CaptionBar::textHeight(const FittedLabel &label, int pixels) const
@@ -266,6 +276,9 @@ int CaptionBar::textHeight(const FittedLabel &label, int pixels) const
 void CaptionBar::fitText()
 {
     const int line = fontMetrics().height(), usual = fontInfo().pixelSize(), smallest = m_isPresenting ? usual * 2 / 3 : usual;
+    m_title->setPixelRange(smallest, line * 8 / 5);
+    if (m_isSpacious)
+        return fitConditions();
     m_answer->setFixedHeight(std::min(line * 3 / 2, m_sentenceHeight.value_or(0) * 2 / 5));
     const int below = m_sentenceHeight.value_or(
         m_isPresenting && m_presentedHeight > 0 ? m_presentedHeight - (m_count > 0 ? m_title->height() : 0) : line * 2);
@@ -277,7 +290,18 @@ void CaptionBar::fitText()
     m_settings->setPixelRange(usual / 2, pixels);
     m_text->setFixedHeight(std::max(room - m_settings->height(), std::min(textHeight(*m_text, smallest), line * 8)));
     m_text->setPixelRange(smallest, m_isPresenting ? usual * (m_sentenceHeight ? 12 : 10) / 9 : line * 6 / 5);
-    m_title->setPixelRange(smallest, line * 8 / 5);
+}
+
+/// Only a text of many lines gets a smaller font.
+void CaptionBar::fitConditions()
+{
+    constexpr int linesOfEach = 4;
+    const int pixels = audiencePixels(*window()), most = pixels * 3 / 2 * linesOfEach;
+    for (FittedLabel *label : {m_text, m_settings}) {
+        const int needed = textHeight(*label, pixels);
+        label->setFixedHeight(needed == 0 ? 0 : std::min(needed + pixels / 3, most));
+        label->setPixelRange(pixels / 2, pixels);
+    }
 }
 
 void CaptionBar::resizeEvent(QResizeEvent *event)

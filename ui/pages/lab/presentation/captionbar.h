@@ -42,6 +42,8 @@ public:
     void setTogglesShown(bool shown);
     /// In a presentation, the bar has this height, unless its text would not fit in the smallest font. 0: two lines.
     void setPresentedHeight(int height);
+    /// On a slide that only asks, the text and the settings are the question's conditions. The bar grows to keep them large.
+    void setSpacious(bool spacious);
     /// For a presented step: below the title there is only the text, with any answer, in this height. Nothing returns to the
     /// usual bar.
     void setSentenceHeight(std::optional<int> height);
@@ -58,6 +60,8 @@ Q_SIGNALS:
     void moveWanted(int by);
     void gridToggled(bool shown);
     void exitWanted();
+    /// A slide has no controls until the presenter asks for them.
+    void controlsShownChanged(bool shown);
     /// Another step is shown, or the user has returned to the lecture.
     void stepEntered();
 
@@ -70,6 +74,7 @@ private:
     void fillMenu(const QStringList &titles);
     void refresh();
     void fitText();
+    void fitConditions();
     int textHeight(const FittedLabel &label, int pixels) const;
 
     FittedLabel *m_title, *m_text, *m_settings;
@@ -77,13 +82,13 @@ private:
     QStringList m_interventions;
     AnswerRow *m_answer = new AnswerRow;
     std::optional<int> m_sentenceHeight;
-    bool m_areControlsWanted = false, m_areControlsPinned = false;
+    bool m_areControlsWanted = false, m_areControlsPinned = false, m_showsControls = true;
     QWidget *m_buttons, *m_toggles;
     QToolButton *m_grid, *m_previous, *m_place, *m_next, *m_exit;
     QMenu *m_menu;
     QAction *m_skip;
     int m_index = -1, m_count = 0, m_presentedHeight = 0;
-    bool m_isConclusion = false, m_isPresenting = false;
+    bool m_isConclusion = false, m_isPresenting = false, m_isSpacious = false;
 };
 
 } // namespace retrylab

@@ -473,7 +473,7 @@ void LectureController::showCaption(const Slide &slide)
     const Experiment settings = isInLecture() && !m_playback.isLive() && !slide.interventions.isEmpty()
                                     ? settingsAsRun(m_list->current()->recording)
                                     : m_playback.timeline().experiment();
-    const bool showsSettings = count > 0 && !showsText() && !m_comparisons.showsStep();
+    const bool showsSettings = count > 0 && !showsText() && !m_comparisons.showsStep() && !slide.captionHasSettings;
     const bool isAfterCrash = stepPrediction() && m_liveRow != LiveRow::Starting &&
                               m_answer.isAnsweredByCrash(m_playback.position());
     const bool marksAnswer = isAfterCrash || (isConcluded && stepPrediction());

@@ -20,6 +20,7 @@ QuestionDiagram::QuestionDiagram()
     setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
     m_steps->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
     m_service->setObjectName(u"emailService"_s);
+    m_service->hide();
     m_service->setAlignment(Qt::AlignCenter);
     m_service->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
     QVBoxLayout *column = makeColumnLayout(*this);
@@ -31,9 +32,15 @@ void QuestionDiagram::setExperiment(const Experiment &experiment)
 {
     m_experiment = experiment;
     m_steps->setExperiment(experiment);
-    m_service->setVisible(experiment.design.hasOutbox());
+    m_service->setVisible(m_namesService && experiment.design.hasOutbox());
     m_service->setText(experiment.receiverRecognises ? tr("The email service deduplicates by message ID.")
                                                      : tr("The email service does not deduplicate."));
+}
+
+void QuestionDiagram::setNamesService(bool names)
+{
+    m_namesService = names;
+    m_service->setVisible(names && m_experiment.design.hasOutbox());
 }
 
 void QuestionDiagram::changeEvent(QEvent *event)

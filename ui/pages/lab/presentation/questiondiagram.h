@@ -19,6 +19,8 @@ public:
     QuestionDiagram();
 
     void setExperiment(const Experiment &experiment);
+    /// Whether it says if an outbox's email service deduplicates.
+    void setNamesService(bool names);
 
 protected:
     void changeEvent(QEvent *event) override;
@@ -27,6 +29,7 @@ private:
     Experiment m_experiment;
     StepDiagram *m_steps;
     QLabel *m_service;
+    bool m_namesService = true;
 };
 
 } // namespace retrylab

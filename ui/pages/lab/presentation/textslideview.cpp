@@ -69,7 +69,7 @@ void TextSlideView::setPicture(QWidget *picture)
         m_picture->hide();
     m_picture = picture;
     if (picture && layout()->indexOf(picture) < 0)
-        static_cast<QVBoxLayout *>(layout())->addWidget(picture, 18);
+        static_cast<QVBoxLayout *>(layout())->addWidget(picture, 36);
     if (picture)
         picture->show();
     fit();
@@ -84,8 +84,8 @@ void TextSlideView::fit()
     rows->setContentsMargins(margin, 0, margin, height() / 30);
     rows->setSpacing(height() / (hasPicture ? 100 : 30));
     const int titleStretch = m_isOpening ? 5 : 1;
-    rows->setStretch(0, hasPicture ? 2 : titleStretch);
-    rows->setStretch(1, hasPicture ? 1 + int(m_text->text().size() > charactersInOneLine) : 6);
+    rows->setStretch(0, hasPicture ? 3 : titleStretch);
+    rows->setStretch(1, hasPicture ? 2 + 2 * int(m_text->text().size() > charactersInOneLine) : 6);
     m_title->setAlignment(m_isOpening ? Qt::AlignHCenter | Qt::AlignBottom : Qt::AlignLeft | Qt::AlignVCenter);
     m_text->setAlignment((m_isOpening ? Qt::AlignHCenter : Qt::AlignLeft) | Qt::AlignTop);
     m_title->setPixelRange(smallest, height() / (m_isOpening ? 9 : 12));
