@@ -8,6 +8,7 @@
 #include <QDBusContext>
 #include <QDBusMessage>
 #include <QDBusServiceWatcher>
+#include <QLayout>
 #include <QLineEdit>
 #include <QProcess>
 #include <QScreen>
@@ -180,6 +181,36 @@ private Q_SLOTS:
         }
     }
 
+    void aQuestionLooksTheSameAfterABreak()
+    {
+        presentStep(stepOf("retry"));
+        for (int press = 0; press < 2; ++press)
+            key(Qt::Key_F11);
+        finishLayout();
+        const QWidget *conditions = find<QWidget>("caption")->parentWidget();
+        const QWidget *question = m_window->view().findChild<HeadlineBar *>();
+        const QLayout *header = question->parentWidget()->layout();
+        QCOMPARE(header->itemAt(0)->widget(), conditions);
+        QCOMPARE(header->itemAt(1)->widget(), question);
+        QCOMPARE(conditions->y(), header->contentsMargins().top());
+        for (int item = 2; item < header->count(); ++item)
+            QVERIFY(header->itemAt(item)->isEmpty());
+    }
+
+    void aQuestionIsLargeWithoutALecture()
+    {
+        openForClass();
+        key(Qt::Key_F11);
+        m_window->showNormal();
+        m_window->resize(1280, 720);
+        almostFullSpeed();
+        press("run");
+        QTRY_VERIFY(isAsking());
+        savePicture("hall-no-lecture");
+        for (const char *name : {"headlineText", "headlineDetail", "predict0"})
+            QCOMPARE_GE(m_window->view().findChild<QWidget *>(name)->fontInfo().pixelSize(), 24);
+    }
+
     void aSlideNeitherRollsBackNorReconcilesACharge()
     {
         presentStep(stepOf("payment"));
@@ -187,7 +218,7 @@ private Q_SLOTS:
         QStringList changes;
         for (const TraceRow &row : m_window->view().findChild<TimelineView *>()->traceView().trace().rows)
             changes << row.change;
-        QCOMPARE(changes.filter("rolled back"), QStringList{"only DB rolled back"});
+        QCOMPARE(changes.filter("rolled back"), QStringList{"DB rolled back"});
         QVERIFY(!isShown("reconcile"));
         moveMouse();
         QVERIFY(isShown("reconcile"));

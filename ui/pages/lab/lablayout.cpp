@@ -49,6 +49,8 @@ void moveInto(QBoxLayout &layout, int index, QWidget *widget)
     if (layout.indexOf(widget) == index)
         return;
     const bool isHidden = widget->isHidden();
+    if (widget->parentWidget() != layout.parentWidget()) // This hides it, and a handler of that may already insert it.
+        widget->setParent(layout.parentWidget());
     layout.removeWidget(widget);
     layout.insertWidget(std::min(index, layout.count()), widget);
     widget->setHidden(isHidden);
