@@ -81,7 +81,7 @@ void TraceChanges::showRollback(TraceRow &row, int at) const
 {
     const Stored stored = storedAt(at + 1);
     const bool hasEffects = stored.emails > 0 || stored.charges > 0;
-    show(row, m_database, hasEffects ? TimelineText::tr("only DB rolled back") : TimelineText::tr("rolled back"),
+    show(row, m_database, hasEffects ? TimelineText::tr("DB rollback") : TimelineText::tr("rolled back"),
          TraceRow::Change::Unchanged);
 }
 

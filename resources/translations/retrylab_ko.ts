@@ -12459,7 +12459,7 @@ email</source>
         <translation>%1 뒤</translation>
     </message>
     <message>
-        <source>only DB rolled back</source>
+        <source>DB rollback</source>
         <translation>DB만 롤백</translation>
     </message>
 </context>

@@ -438,7 +438,7 @@ private:
         };
         require(!row.change.startsWith("value") || std::ranges::any_of(now.jobs(), isShownValue),
                 "a change box has the right value");
-        if (row.change.endsWith(u"rolled back") && fact.attempt >= 0) {
+        if ((row.change == u"rolled back" || row.change == u"DB rollback") && fact.attempt >= 0) {
             const Event &event = eventOf(fact);
             require(m_history.attempts()[fact.attempt].isInTransaction(fact.first) || event.op >= 0 ||
                         (event.facts && event.facts->rolledBack),

@@ -218,7 +218,7 @@ private Q_SLOTS:
         QStringList changes;
         for (const TraceRow &row : m_window->view().findChild<TimelineView *>()->traceView().trace().rows)
             changes << row.change;
-        QCOMPARE(changes.filter("rolled back"), QStringList{"DB rolled back"});
+        QCOMPARE(changes.filter("roll"), QStringList{"DB rollback"});
         QVERIFY(!isShown("reconcile"));
         moveMouse();
         QVERIFY(isShown("reconcile"));
