@@ -1,6 +1,8 @@
 #include "export/lecture/slide.h"
 #include "support/tools.h"
 #include "ui/window/presentingtest.h"
+#include "views/timeline/timelineview.h"
+#include "views/trace/traceview.h"
 #include "window/wakelock.h"
 
 #include <QCheckBox>
