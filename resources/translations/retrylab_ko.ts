@@ -12545,6 +12545,10 @@ email</source>
         <source>after %1</source>
         <translation>%1 뒤</translation>
     </message>
+    <message>
+        <source>DB rollback</source>
+        <translation>DB만 롤백</translation>
+    </message>
 </context>
 <context>
     <name>TrafficCaption</name>
@@ -20171,6 +20175,13 @@ any level</source>
     <message>
         <source>Starter</source>
         <translation>시작 코드</translation>
+    </message>
+</context>
+<context>
+    <name>retrylab::WakeLock</name>
+    <message>
+        <source>Presenting</source>
+        <translation>발표 중</translation>
     </message>
 </context>
 <context>

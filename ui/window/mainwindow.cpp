@@ -23,6 +23,7 @@
 #include "window/help/contexthelp.h"
 #include "window/help/helpmenu.h"
 #include "window/labstatus.h"
+#include "window/latinkeys.h"
 #include "window/lecturemenu.h"
 #include "window/lectureworkflow.h"
 #include "window/lessonsmenu.h"
@@ -30,8 +31,10 @@
 #include "window/pages.h"
 #include "window/runbar.h"
 #include "window/runcontrols.h"
+#include "window/screenfitter.h"
 #include "window/speedmenu.h"
 #include "window/statusline.h"
+#include "window/wakelock.h"
 #include "window/windowzoom.h"
 #include "window/workkeeper.h"
 
@@ -137,6 +140,9 @@ MainWindow::MainWindow(const QString &workerProgram, QWidget *parent)
     setAcceptDrops(true);
     new ContextHelp(this);
     m_zoom = new WindowZoom(*this);
+    m_wakeLock = new WakeLock(this);
+    new LatinKeys(*this);
+    connect(new ScreenFitter(*this), &ScreenFitter::screenChanged, m_appearance, &Appearance::followScreen);
     retranslate();
     resize(QSize(1366, 768).boundedTo(screen()->availableSize()));
 }
@@ -508,6 +514,7 @@ void MainWindow::setProjecting(bool presenting)
     statusBar()->setVisible(!presenting);
     m_router.pages().setPresenting(presenting);
     m_zoom->setEnabled(!presenting);
+    m_wakeLock->setHeld(presenting);
     m_tools->buttonFor(m_present)->setVisible(presenting);
     if (presenting) {
         m_present->setShortcuts({Qt::Key_F11, Qt::Key_Escape});

@@ -31,6 +31,7 @@ class RunBar;
 class RunControls;
 class RunFiles;
 class StatusLine;
+class WakeLock;
 class WindowZoom;
 class WorkKeeper;
 
@@ -122,6 +123,7 @@ private:
     RunBar *m_tools;
     QToolButton *m_presentButton, *m_whatIf = nullptr;
     WindowZoom *m_zoom;
+    WakeLock *m_wakeLock;
     StatusLine *m_status;
     std::pair<quint64, int> m_toldInRun; ///< The last error: of which run, and after how many events.
 };

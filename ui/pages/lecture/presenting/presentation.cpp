@@ -386,7 +386,7 @@ void Presentation::showCaption(const Slide &shown)
         title = crashRowsSentence(playback.moment());
 
     std::optional<Experiment> settings;
-    if (!showsText() && !m_lab.comparisons.view()) {
+    if (!showsText() && !m_lab.comparisons.view() && !shown.captionHasSettings) {
         const bool hasManualKill = m_state == State::Recorded && !shown.interventions.isEmpty();
         settings = hasManualKill ? settingsAsRun(slide().recording) : playback.timeline().experiment();
     }
