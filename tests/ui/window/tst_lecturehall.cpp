@@ -92,8 +92,7 @@ class TestLectureHall : public QObject, private PresentingTest
     void presentStep(const SavedRun &step)
     {
         openForClass();
-        m_window->view().lecture().open({step});
-        key(Qt::Key_F11);
+        presentSlides({step});
         m_window->showNormal();
         m_window->resize(1280, 720);
         m_window->activateWindow();

@@ -9,16 +9,11 @@ CommitSlide::CommitSlide(const QString &workerProgram) : m_source(workerProgram)
     m_picture->setParent(this);
     connect(&m_source, &CommitSource::changed, this, &CommitSlide::showCut);
     connect(&m_picture->viewer(), &CommitViewer::changed, this, &CommitSlide::fit);
-    connect(m_picture->viewer().steps(), &CommitStepList::cutPicked, this, [this] {
-        if (!m_isPresenting)
-            showCut();
-    });
 }
 
-void CommitSlide::setCut(const CommitCut &cut, bool isPresenting)
+void CommitSlide::setCut(const CommitCut &cut)
 {
-    const bool wasPresenting = std::exchange(m_isPresenting, isPresenting);
-    if (std::exchange(m_cut, cut) == cut && wasPresenting == isPresenting)
+    if (std::exchange(m_cut, cut) == cut)
         return;
     m_source.setWanted({cut.settings()});
     showCut();
@@ -41,6 +36,13 @@ void CommitSlide::fit()
             break;
     }
     m_picture->resize(size());
+}
+
+void CommitSlide::hideEvent(QHideEvent *event)
+{
+    if (!event->spontaneous())
+        showCut();
+    QWidget::hideEvent(event);
 }
 
 void CommitSlide::resizeEvent(QResizeEvent *event)

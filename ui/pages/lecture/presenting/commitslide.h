@@ -14,10 +14,11 @@ class CommitSlide : public QWidget
 public:
     explicit CommitSlide(const QString &workerProgram);
 
-    /// Only a presenter can move the cut. Otherwise the picture is the one that is saved and exported.
-    void setCut(const CommitCut &cut, bool isPresenting);
+    /// The presenter can move the cut, until the slide is hidden.
+    void setCut(const CommitCut &cut);
 
 protected:
+    void hideEvent(QHideEvent *event) override;
     void resizeEvent(QResizeEvent *event) override;
 
 private:
@@ -27,7 +28,6 @@ private:
     CommitSource m_source;
     CommitPicture *m_picture;
     std::optional<CommitCut> m_cut;
-    bool m_isPresenting = false;
 };
 
 } // namespace retrylab

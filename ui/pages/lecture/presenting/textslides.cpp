@@ -29,7 +29,7 @@ QWidget *TextSlides::pictureOf(const SavedRun &slide)
     if (slide.commitCut) {
         if (!m_commit)
             m_commit = new CommitSlide(m_workerProgram);
-        m_commit->setCut(*slide.commitCut, true);
+        m_commit->setCut(*slide.commitCut);
         return m_commit;
     }
     if (!slide.isGuaranteeTable())
