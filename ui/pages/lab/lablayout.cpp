@@ -115,7 +115,7 @@ bool LabLayout::eventFilter(QObject *watched, QEvent *event)
 void LabLayout::fitHeader()
 {
     HeadlineBar &headline = m_columns.trace->headline();
-    const bool onlyAsks = presentsLecture() && m_lectureView == View::Question && m_columns.setup->isHidden();
+    const bool onlyAsks = presentsLecture() && m_view == View::Question && m_columns.setup->isHidden();
     headline.setSpacious(onlyAsks);
     headline.fitToWindow();
     if (m_caption)

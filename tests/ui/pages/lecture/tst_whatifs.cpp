@@ -37,14 +37,22 @@ class TestWhatIfs : public QObject, private PresentingTest
     LabView &lab() const { return m_window->view(); }
     bool isWhatIf() const { return QStringList{"What if?", "Outside the lecture"}.contains(label("slideTitle")); }
     bool showsLastSlide() const { return textSlide() == "The end"; }
+    /// Polls more often than QTRY_VERIFY, because these tests wait thousands of times.
+    static void waitUntil(const std::function<bool()> &isDone)
+    {
+        const QDeadlineTimer limit(waitLimitMs());
+        while (!isDone() && !limit.hasExpired() && !QTest::currentTestFailed())
+            QTest::qWait(2);
+        QVERIFY(isDone());
+    }
     /// The lab thread has done all that it was asked for, and the window has its news.
     void waitForRest()
     {
         for (int round = 0; round < 2; ++round) { // The first may start a what-if that plays by itself.
-            QTRY_VERIFY(m_window->session().pendingStarts() == 0 && isResting() && !m_window->session().isCatchingUp());
+            waitUntil([&] { return m_window->session().pendingStarts() == 0 && isResting() && !m_window->session().isCatchingUp(); });
             const auto isReached = std::make_shared<std::atomic<bool>>(false);
             m_window->session().onRun([isReached](Run &) { *isReached = true; });
-            QTRY_VERIFY(*isReached);
+            waitUntil([&] { return isReached->load(); });
             finishLayout();
         }
         QTRY_VERIFY(isResting());
