@@ -1,10 +1,10 @@
 #include "support/files/textfile.h"
 
 #include "support/files/jsonsize.h"
+#include "support/files/jsonsyntax.h"
 #include "support/platform/codepage.h"
 
 #include <QCoreApplication>
-#include <QRegularExpression>
 #include <QStringConverter>
 
 #include <algorithm>
@@ -36,30 +36,6 @@ bool isKorean(const QByteArray &bytes, const QString &text)
     const auto others = std::count_if(text.begin(), text.end(), [](QChar c) { return c.unicode() > 0x7f; });
     const auto high = std::count_if(bytes.begin(), bytes.end(), [](char c) { return uchar(c) > 0x7f; });
     return korean > 0 && !text.contains(QChar::ReplacementCharacter) && korean * 10 >= letters * 9 && high * 10 >= others * 19;
-}
-
-/// Word processors substitute curly quotes for the straight ones that JSON requires.
-bool isCurlyQuoteNear(const QByteArray &utf8, qsizetype offset)
-{
-    const QString nearby = QString::fromUtf8(utf8.mid(std::max<qsizetype>(0, offset - 4), 8));
-    return std::any_of(nearby.begin(), nearby.end(), [](QChar c) { return c.unicode() >= 0x2018 && c.unicode() <= 0x201f; });
-}
-
-/// Names the usual causes, which Qt reports as "illegal value" or "unterminated object".
-QString causeOfParseError(const QByteArray &utf8, const QJsonParseError &error)
-{
-    if (isCurlyQuoteNear(utf8, error.offset))
-        return TextFileText::tr("use straight quotes (\") instead of curly quotes (“ ”)");
-    // The offset is at the unexpected character or just after it.
-    const QString context = QString::fromUtf8(utf8.mid(std::max(0, error.offset - 1), 200));
-    static const QRegularExpression comment(QStringLiteral(R"(^[^"]?\s*(//|/\*|#))"));
-    if (context.contains(comment))
-        return TextFileText::tr("JSON does not allow comments; remove the comment");
-    if (utf8.startsWith("```") || utf8.contains("\n```"))
-        return TextFileText::tr("the file contains a Markdown code fence (```); keep only the JSON inside it");
-    if (error.error == QJsonParseError::MissingObject && utf8.left(error.offset - 1).trimmed().endsWith(','))
-        return TextFileText::tr("JSON does not allow a comma before a closing bracket; remove the comma");
-    return error.errorString();
 }
 
 /// In one pass: QString::replace() takes quadratic time when the text shrinks.
@@ -118,8 +94,10 @@ JsonText::JsonText(const QByteArray &bytes)
     document = QJsonDocument::fromJson(utf8, &error);
     if (error.error == QJsonParseError::NoError)
         return;
-    const QByteArray before = utf8.first(std::clamp<qsizetype>(error.offset, 0, utf8.size()));
-    trouble = Trouble{before.count('\n') + 1, before.size() - before.lastIndexOf('\n'), causeOfParseError(utf8, error)};
+    const qsizetype offset = QString::fromUtf8(utf8.left(error.offset)).size();
+    const auto found = findJsonSyntaxError(*text).value_or(JsonSyntaxError{offset, error.errorString()});
+    const QStringView before = QStringView(*text).left(found.offset);
+    trouble = Trouble{before.count(u'\n') + 1, before.size() - before.lastIndexOf(u'\n'), found.cause};
 }
 
 } // namespace retrylab

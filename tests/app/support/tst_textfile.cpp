@@ -94,6 +94,58 @@ private Q_SLOTS:
         QVERIFY(other.trouble && !other.trouble->why.contains("curly"));
     }
 
+    void typosInJson_data()
+    {
+        QTest::addColumn<QString>("correct");
+        QTest::addColumn<QString>("typed");
+        QTest::addColumn<int>("line");
+        QTest::addColumn<QString>("cause");
+        const auto row = [](const char *correct, const char *typed, int line, const char *cause) {
+            QTest::addRow("%s: %s", cause, typed) << correct << typed << line << cause;
+        };
+        row("1,", "1", 2, "comma is missing");
+        row("\"a\", ", "\"a\" ", 4, "comma is missing");
+        row("true},", "true}", 6, "comma is missing");
+        row("1,", "1,,", 2, "extra comma");
+        row("1,", "1;", 2, "comma instead");
+        row("1,", ",", 2, "value is missing");
+        row("1,", "01,", 2, "number");
+        row("1,", "60s,", 2, "number");
+        row("1,", "1, // one", 2, "comments");
+        row("\"version\":", "\"version\"", 2, "colon");
+        row("\"version\":", "\"version\" =", 2, "colon");
+        row("\"version\"", "version", 2, "name in double quotes");
+        row("\"version\"", "'version'", 2, "single quotes");
+        row("\"version\": ", "\"version\":\u00a0", 2, "invisible");
+        row("셋째 주\"", "셋째 주", 3, "closing quote");
+        row("셋째 주\"", "셋째 주”", 3, "curly");
+        row("셋째 주", "a \"b\" c", 3, "quote inside");
+        row("\"a\",", "\"a,", 4, "closing quote");
+        row("\"a\"", "a", 4, "needs double quotes");
+        row("\"b\"]", "\"b\",]", 4, "remove the comma");
+        row("\"b\"]", "\"b\"", 5, "list on line 4");
+        row("\"b\"]", "\"b\"}", 4, "closed with ]");
+        row("true", "True", 6, "true, false and null");
+        row("true}", "true", 7, "{ on line 6");
+        row("{}\n]", "{},\n]", 7, "remove the comma");
+        row("]\n}", "]\n", 1, "never closed");
+        row("]\n}", "]\n}}", 9, "more text");
+        row("{\n\"version", "```json\n{\n\"version", 1, "code fence");
+    }
+    void typosInJson()
+    {
+        QFETCH(const QString, correct);
+        QFETCH(const QString, typed);
+        QFETCH(const QString, cause);
+        QString json = "{\n\"version\": 1,\n\"title\": \"셋째 주\",\n\"steps\": [\"a\", \"b\"],\n\"runs\": [\n{\"key\": "
+                       "true},\n{}\n]\n}";
+        QVERIFY(!JsonText(json.toUtf8()).trouble && json.count(correct) == 1);
+        const JsonText text(json.replace(correct, typed).toUtf8());
+        QVERIFY(text.trouble);
+        QVERIFY2(text.trouble->why.contains(cause), qPrintable(text.trouble->why));
+        QTEST(int(text.trouble->line), "line");
+    }
+
     void headingsAsPeopleTypeThem()
     {
         const auto prose = Prose::fromText("#  Title  \nBefore.\n~~~\n# no heading\n```\n~~~\n## Question a \nWhat?\n### "
