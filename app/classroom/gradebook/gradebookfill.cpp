@@ -87,6 +87,8 @@ FilledGradebook fillGradebook(const Gradebook &book, const Gradebook::Column &co
             const QString score = scaledScore(*record, column.maximum);
             if (isLockedInMoodle(book, student, column))
                 result.locked << name;
+            else if (book.platform == LearningPlatform::Moodle && score.toDouble() == 0 && gradebookNumber(cell) != 0.0)
+                result.zeroInMoodle << (cell.isEmpty() ? name : u"%1: %2 → %3"_s.arg(name, cell, score));
             else if (const auto before = gradebookNumber(cell); before && before != score.toDouble())
                 result.overwritten << u"%1: %2 → %3"_s.arg(name, cell, score);
             if (book.platform == LearningPlatform::Canvas && !match.otherName.isEmpty())
@@ -131,11 +133,14 @@ QStringList gradebookReport(const FilledGradebook &result, const Gradebook &book
         {ProgramText::tr("Left unchanged, because several submissions or groups could be theirs: %1"), result.ambiguous},
         {ProgramText::tr("Left unchanged, because the download has their number with another name: %1"), result.misnamed},
         {ProgramText::tr("Left unchanged, because their cell has text, such as EX for excused: %1"), result.exempt},
-        {ProgramText::tr("The download has these students under another name. If that is a group’s, only this member got the "
-                         "score, so enter it for the others: %1"),
+        {ProgramText::tr("The download has these students under another name. If that is a group’s, Canvas copies the score "
+                         "to the other members, unless the assignment grades students individually. Check after the import: %1"),
          result.onlyMember},
         {ProgramText::tr("Moodle will skip these scores, because the worksheet says that their grades cannot be changed: %1"),
          result.locked},
+        {ProgramText::tr("Some versions of Moodle skip a score of 0, and keep the earlier grade. Check these after the upload, "
+                         "and enter the 0 by hand if needed: %1"),
+         result.zeroInMoodle},
         {ProgramText::tr("In the sheet, but not in the download: %1"), result.withoutWork},
         {ProgramText::tr("In the download, but not in the sheet: %1"), result.withoutRow},
         {ProgramText::tr("Earlier scores replaced: %1"), result.overwritten},

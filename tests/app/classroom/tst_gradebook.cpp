@@ -51,6 +51,17 @@ class TestGradebook : public QObject
 private Q_SLOTS:
     void init() { Language::use("en"); }
 
+    void aNewZeroGetsAWarningOnlyForMoodle()
+    {
+        const QList<Student> failed{{"7", 0}, {"8", 0}, {"9", 0}};
+        const FilledGradebook moodle = fill(sheetWith(kMoodleWorksheet, "7.00", "", "0.00"), Platform::Moodle, failed);
+        QCOMPARE(moodle.zeroInMoodle.size(), 2);
+        QVERIFY(moodle.zeroInMoodle[0].endsWith("(7): 7.00 → 0.00") && moodle.zeroInMoodle[1].endsWith("(8)"));
+        QVERIFY(moodle.overwritten.isEmpty());
+        const FilledGradebook canvas = fill(sheetWith(kCanvasExport, "7.00", "", "0.00"), Platform::Canvas, failed);
+        QVERIFY(canvas.zeroInMoodle.isEmpty() && canvas.overwritten.size() == 1);
+    }
+
     void onlyPublishableScoresChange_data()
     {
         QTest::addColumn<QByteArray>("sheet");

@@ -151,7 +151,7 @@ private Q_SLOTS:
             << "could be theirs";
         QTest::newRow("Canvas") << sheetWith(kCanvasExport) << QStringList{"lada_7_1_a.py", "teamred_8_2_a.py", "김하늘_9_3_a.py"}
                                 << "1 2 3"
-                                << "enter it for the others: K, Ben (8): “teamred”\n";
+                                << "grades students individually. Check after the import: K, Ben (8): “teamred”\n";
         QTest::newRow("another student's name in Canvas")
             << sheetWith(kCanvasExport) << QStringList{"kben_7_1_a.py", "김하늘_9_3_a.py"} << "- - 2"
             << "another name: L, Ada (7): “kben”";
