@@ -205,14 +205,17 @@ function headline(texts, words) {
     const side = evidence().compared && shown.reached > 0 ? 'B: ' : '';
     if (isAsking()) {
         const {ask} = told();
-        const choices = ask.choices.map((choice, i) => el('button', {type: 'button', className: 'answer', onclick: () => answer(i)}, texts[choice]));
+        const choices = ask.choices.map((choice, i) =>
+            el('button', {type: 'button', className: 'answer', 'aria-keyshortcuts': ask.keys[i], onclick: () => answer(i)},
+               texts[choice].startsWith(ask.keys[i]) ? null : el('kbd', {'aria-hidden': 'true'}, ask.keys[i]), texts[choice]));
         const box = el('section', {className: 'headline ask', 'aria-labelledby': 'question'},
                        el('div', {}, el('p', {className: 'said', id: 'question'}, side + texts[ask.text]), el('p', {}, texts[ask.detail])),
                        el('div', {className: 'answers'}, ...choices,
                           el('button', {type: 'button', onclick: () => answer(null)}, words.goOn)));
         box.addEventListener('keydown', event => {
-            if (/^\d$/.test(event.key) && Number(event.key) < choices.length)
-                answer(Number(event.key));
+            const key = /^\w$/.test(event.key) ? event.key.toUpperCase() : event.code.replace(/^(Key|Digit)/, '');
+            if ([...ask.keys].includes(key) && !event.ctrlKey && !event.metaKey && !event.altKey)
+                answer(ask.keys.indexOf(key));
         });
         return box;
     }

@@ -12,14 +12,18 @@ QJsonObject questionJson(const SavedRun &step, qsizetype at, const CrashQuestion
 {
     const QStringList choices = choicesOf(question);
     QStringList said;
-    for (int choice = 0; choice < choices.size(); ++choice)
+    QString keys;
+    for (int choice = 0; choice < choices.size(); ++choice) {
         said << Prediction{question, choice}.beside(end);
+        keys += choiceKey(question, choice);
+    }
     const bool fitsNoChoice = !question.mayCorrupt && resultText(question, end) == verdictWord(Verdict::Corrupt);
     const auto [text, detail] = wordsOf(question);
     QJsonObject json{{u"at"_s, at},
                      {u"text"_s, texts(text)},
                      {u"detail"_s, texts(detail)},
                      {u"choices"_s, texts(choices)},
+                     {u"keys"_s, keys},
                      {u"said"_s, texts(said)},
                      {u"correct"_s, fitsNoChoice ? -1 : correctChoice(question, end)},
                      {u"label"_s, texts(answerLabel(question))}};
