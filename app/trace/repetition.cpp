@@ -1,6 +1,7 @@
 #include "trace/repetition.h"
 
 #include "support/i18n/contexts.h"
+#include "support/i18n/duration.h"
 
 #include <algorithm>
 #include <span>
@@ -40,6 +41,22 @@ bool isSameCourse(const TraceRow &one, const TraceRow &other)
            (one.kind != TraceRow::Kind::Step || one.detail == other.detail);
 }
 
+/// The waits are named, because they are what differs between the attempts.
+QString groupDetail(RowSpan repeats)
+{
+    QList<qint64> waits;
+    for (const TraceRow &row : repeats) {
+        if (row.backoffMs > 0)
+            waits << row.backoffMs;
+    }
+    if (waits.isEmpty())
+        return TimelineText::tr("same steps as above");
+    const auto [shortest, longest] = std::ranges::minmax(waits);
+    if (shortest == longest)
+        return TimelineText::tr("same steps, backoff %1").arg(durationText(longest));
+    return TimelineText::tr("same steps, backoff %1 to %2").arg(durationText(shortest), durationText(longest));
+}
+
 TraceRow groupRow(RowSpan model, RowSpan repeats, bool isQueue)
 {
     const TraceRow &first = repeats.front(), &last = repeats.back();
@@ -52,7 +69,7 @@ TraceRow groupRow(RowSpan model, RowSpan repeats, bool isQueue)
                    .actor = first.actor,
                    .caption = (isQueue ? TimelineText::tr("deliveries %1 to %2: %3") : TimelineText::tr("attempts %1 to %2: %3"))
                                   .arg(QString::number(first.attempt), QString::number(last.attempt), outcome),
-                   .detail = TimelineText::tr("same steps as above"),
+                   .detail = groupDetail(repeats),
                    .client = first.client,
                    .attempt = first.attempt,
                    .count = last.attempt - first.attempt + 1,

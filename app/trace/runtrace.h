@@ -70,6 +70,7 @@ struct TraceRow
     int attempt = 0;
     QString request = {}; ///< Of a Request row: its scope, ID and payload, which tell whether a retry is the same.
     int line = 0;         ///< In a student's program, or 0.
+    qint64 backoffMs = 0; ///< The wait that its detail names.
     int count = 1;        ///< The attempts of a Group, or the equal rows of other clients that it stands for.
 
     Arrow arrow = Arrow::None;

@@ -511,6 +511,7 @@ private:
                                  : row.kind == Kind::Reply ? TimelineText::tr("backoff %1").arg(durationText(event.ms))
                                                            : TimelineText::tr("waits %1").arg(durationText(event.ms));
             row.detail = joinedDetails(row.detail, wait);
+            row.backoffMs = event.ms;
         }
     }
 

@@ -156,7 +156,7 @@ const Assignment &outboxAssignment()
                                                               "  sent INTEGER NOT NULL DEFAULT 0);"),
         .hasRelay = true,
         .service = Assignment::Service{QStringLiteral("mail"), QT_TRANSLATE_NOOP("Program", "email service"),
-                                       QT_TRANSLATE_NOOP("Program", "email"), QStringLiteral("emails"),
+                                       QT_TRANSLATE_NOOP("Program", "email"), QStringLiteral("mails"),
                                        QStringLiteral("14-outbox"),
                                        QT_TRANSLATE_NOOP("Program", "The relay delivers at least once. Each email is sent only "
                                                                     "once because this service deduplicates by key.")},

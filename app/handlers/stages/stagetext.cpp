@@ -127,7 +127,7 @@ StageText repairStage()
         Stages::tr("Race this handler into a duplicate job, then repair it."),
         Stages::tr("Your repair survives concurrent requests."),
         {Stages::tr("This handler deduplicates retries and survives crashes, but it has a race condition. On the tab “Try it”, "
-                    "press Send and step twice, and step the two processes so that both insert a job."),
+                    "press “Send and step” twice, then step the two processes so that both insert a job."),
          Stages::tr("Then change the code so that every interleaving leaves one job, and press F5. The test pauses the handler "
                     "at each step, and runs a second process meanwhile. Every reply must be correct, also after a crash. A "
                     "process that fails without replying is retried.")},

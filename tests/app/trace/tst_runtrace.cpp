@@ -282,6 +282,16 @@ private Q_SLOTS:
         QCOMPARE(groups[0].caption, "attempts 3 to 12: IN_PROGRESS");
     }
 
+    void groupedAttemptsNameTheirBackoffs()
+    {
+        Experiment experiment = LabTest::experiment(u"in-progress-key", "before-insert-job");
+        experiment.policy.tries = 5;
+        experiment.policy.backoffMs = 100;
+        const QList<TraceRow> groups = rowsOf(traceOf(experiment), Kind::Group);
+        QCOMPARE(groups.size(), 1);
+        QCOMPARE(groups[0].summary(), "attempts 3 to 5: IN_PROGRESS, same steps, backoff 400 ms to 800 ms");
+    }
+
     void aNewIdIsHighlightedOnlyIfTheOldOneWouldHaveHelped()
     {
         for (const auto &[design, isCause] : {std::pair(u"one-commit", true), {u"effect-only", false}}) {

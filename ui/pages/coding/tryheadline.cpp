@@ -299,7 +299,7 @@ CodingHeadline raceExerciseHeadline(const InteractiveRun &run, const QString &co
         return headline;
     if (run.active < 0)
         return {TryHeadline::tr("Race this supplied handler into a duplicate job."),
-                TryHeadline::tr("Press Send and step twice to start two processes. Then choose which one takes each step.")};
+                TryHeadline::tr("Press “Send and step” twice to start two processes. Then choose which one takes each step.")};
     if (run.hasCurrentFailure()) {
         headline.title = TryHeadline::tr("Your race created a duplicate job.");
         headline.detail = TryHeadline::tr("Both looked up the key before either had committed, and INSERT OR IGNORE hid the "

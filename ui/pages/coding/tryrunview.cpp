@@ -43,12 +43,12 @@ QStringList TryRunView::instructionsFor(const Assignment &assignment)
     const QString timeout = tr("<b>Timeout:</b> take the service down or let it lose a reply, and press Send.");
     if (assignment.entry == EntryPoint::Send) {
         return {tr("<b>Order:</b> press Send. Each attempt appears with its time, which is simulated."), timeout,
-                tr("<b>Recovery:</b> press Send and step, and change the server between two attempts.")};
+                tr("<b>Recovery:</b> press “Send and step”, and change the server between two attempts.")};
     }
     QStringList all{tr("<b>Retry:</b> press Send twice. The tables keep their rows between requests."),
                     tr("<b>Crash:</b> click a line number, or press F9 in the editor. The next process is killed "
                        "before that line. Then send again."),
-                    tr("<b>Race:</b> press Send and step twice, and step the two processes in turn.")};
+                    tr("<b>Race:</b> press “Send and step” twice, then step the two processes in turn.")};
     if (assignment.service)
         all << timeout;
     if (assignment.hasRelay)

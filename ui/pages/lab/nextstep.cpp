@@ -11,6 +11,7 @@
 #include "pages/lab/state/playbackmodel.h"
 #include "pages/lab/state/settingstracker.h"
 #include "views/explanation/headlinebar.h"
+#include "model/history/runfacts.h"
 
 #include <algorithm>
 #include <array>
@@ -24,6 +25,16 @@ int acknowledgedBeforeCut(const Timeline &timeline)
 {
     const QList<Event> &events = timeline.events();
     return int(std::count_if(events.begin(), std::ranges::find_if(events, &Event::powerCut), isAcknowledgement));
+}
+
+constexpr int kStormBackoffMs = 100;
+
+/// Without any fault, the clients have sent more retries than requests, and have not waited between them.
+bool isRetryStorm(const Moment &end)
+{
+    const TrafficScore score = scoreOf(end);
+    return end.hasEnded() && end.experiment().policy.backoffMs == 0 && !hadFault(end) &&
+           score.retries > end.experiment().plannedRequests();
 }
 
 /// Traffic shows the first design's fault before its fix, which is then the next suggestion.
@@ -83,6 +94,8 @@ NextStepController::Step NextStepController::chooseForTraffic() const
     const Moment &now = m_playback.timeline().latest();
     if (m_playback.subject() != PageSubject::LiveRun || !m_playback.isAtEnd() || now.error() || m_tracker.differFromShownRun())
         return Step::None;
+    if (isRetryStorm(now) && !m_playback.isPresenting())
+        return Step::AddBackoff;
     const TrafficScore score = scoreOf(now);
     if (!score.harm() && !score.hasLostPower && now.hasEnded() && !m_playback.isPresenting())
         return now.experiment().fault.place.isAnywhere() ? Step::StartLessons : Step::KillAnywhere;
@@ -134,6 +147,9 @@ void NextStepController::update()
                                           tr("Leave these temporary settings, and run live traffic with “%1”").arg(own.title()));
         return m_headline.setNextStep(tr("Try live traffic"),
                                       tr("Let five clients send continuously while workers are killed at random points"));
+    case Step::AddBackoff:
+        return m_headline.setNextStep(tr("Compare with backoff"),
+                                      tr("Repeat the traffic with a backoff that starts at %1 ms").arg(kStormBackoffMs));
     case Step::KillAnywhere:
         return m_headline.setNextStep(tr("Kill anywhere"), tr("Repeat the traffic with kills at every kill point"));
     case Step::StartLessons:
@@ -195,6 +211,7 @@ void NextStepController::take()
         break;
     }
     case Step::StartTraffic: setUpTraffic(); break;
+    case Step::AddBackoff: m_settings.edit([](Experiment &experiment) { experiment.policy.backoffMs = kStormBackoffMs; }); break;
     case Step::KillAnywhere:
         m_settings.edit([](Experiment &experiment) { experiment.fault.place = FaultPlace::anywhere(); });
         break;

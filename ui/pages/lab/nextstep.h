@@ -40,6 +40,7 @@ private:
         RunBreakingCut,
         StartTraffic,
         KillAnywhere,
+        AddBackoff,
         StartLessons
     };
 

@@ -287,7 +287,7 @@ private Q_SLOTS:
         click("showTry");
         checkFit("outbox-empty");
         click("trySend");
-        QVERIFY(rows("outbox") == 1 && rows("emails") == 0);
+        QVERIFY(rows("outbox") == 1 && rows("mails") == 0);
         m_page->findChild<QPushButton *>("tryEmpty")->setFocus();
         press(Qt::Key_Tab, 3);
         auto *service = m_page->findChild<QComboBox *>("tryService");
@@ -295,7 +295,7 @@ private Q_SLOTS:
         press(Qt::Key_Down);
         press(Qt::Key_Backtab, 2);
         press(Qt::Key_Return);
-        QVERIFY(rows("emails") == 1 && detail().contains("timed out: 1") && service->currentText() == "works");
+        QVERIFY(rows("mails") == 1 && detail().contains("timed out: 1") && service->currentText() == "works");
         click("tryRelayAndStep");
         click("tryStep1", 4);
         QVERIFY2(labelsAt(lineOf("services.mail")).contains("known key"), qPrintable(title()));
@@ -305,7 +305,7 @@ private Q_SLOTS:
         Language::use("en");
         click("tryKill1");
         click("tryRelay");
-        QVERIFY(rows("emails") == 1 && title() == "The relay returns.");
+        QVERIFY(rows("mails") == 1 && title() == "The relay returns.");
         checkFit("outbox");
     }
 
