@@ -4945,6 +4945,93 @@ email</source>
     </message>
 </context>
 <context>
+    <name>JsonSyntax</name>
+    <message>
+        <source>this %1 is never closed; add %2</source>
+        <translation>이 %1 괄호가 닫히지 않았습니다. %2 괄호를 추가하세요</translation>
+    </message>
+    <message>
+        <source>this string has no closing quote (&quot;) on its line</source>
+        <translation>이 줄의 문자열에 닫는 따옴표(&quot;)가 없습니다</translation>
+    </message>
+    <message>
+        <source>the file contains a Markdown code fence (```); keep only the JSON inside it</source>
+        <translation>파일에 Markdown 코드 블록 표시(```)가 있습니다. 그 안의 JSON만 남기세요</translation>
+    </message>
+    <message>
+        <source>JSON does not allow comments; remove the comment</source>
+        <translation>JSON에는 주석을 쓸 수 없습니다. 주석을 지우세요</translation>
+    </message>
+    <message>
+        <source>use double quotes (&quot;) instead of single quotes (&apos;)</source>
+        <translation>작은따옴표(&apos;) 대신 큰따옴표(&quot;)를 사용하세요</translation>
+    </message>
+    <message>
+        <source>the line has an invisible character, such as a non-breaking space; retype its spaces</source>
+        <translation>줄 바꿈 없는 공백처럼 보이지 않는 문자가 있습니다. 이 줄의 공백을 다시 입력하세요</translation>
+    </message>
+    <message>
+        <source>use straight quotes (&quot;) instead of curly quotes (“ ”)</source>
+        <translation>둥근 따옴표(“ ”) 대신 곧은 따옴표(&quot;)를 사용하세요</translation>
+    </message>
+    <message>
+        <source>this string lacks its closing quote, or has a quote inside it that must be written as \&quot;</source>
+        <translation>문자열에 닫는 따옴표가 없거나, 문자열 안의 따옴표를 \&quot;로 쓰지 않았습니다</translation>
+    </message>
+    <message>
+        <source>there is more text after the end of the JSON; check for an extra closing bracket</source>
+        <translation>JSON이 끝난 뒤에 내용이 더 있습니다. 불필요한 닫는 괄호가 없는지 확인하세요</translation>
+    </message>
+    <message>
+        <source>a colon (:) must follow the field’s name</source>
+        <translation>필드 이름 뒤에는 콜론(:)이 와야 합니다</translation>
+    </message>
+    <message>
+        <source>there is an extra comma</source>
+        <translation>불필요한 쉼표가 있습니다</translation>
+    </message>
+    <message>
+        <source>the %1 on line %2 must be closed with %3 first</source>
+        <translation>%2번 줄의 %1 괄호를 먼저 %3 괄호로 닫아야 합니다</translation>
+    </message>
+    <message>
+        <source>a value is missing</source>
+        <translation>값이 빠졌습니다</translation>
+    </message>
+    <message>
+        <source>JSON does not allow a comma before a closing bracket; remove the comma</source>
+        <translation>JSON에서는 닫는 괄호 앞에 쉼표를 쓸 수 없습니다. 쉼표를 지우세요</translation>
+    </message>
+    <message>
+        <source>a list cannot have named fields; check the brackets of the list on line %1</source>
+        <translation>목록에는 이름 있는 필드를 넣을 수 없습니다. %1번 줄에서 시작하는 목록의 괄호를 확인하세요</translation>
+    </message>
+    <message>
+        <source>expected a comma instead of “%1”</source>
+        <translation>‘%1’ 대신 쉼표가 와야 합니다</translation>
+    </message>
+    <message>
+        <source>a comma is missing</source>
+        <translation>쉼표가 빠졌습니다</translation>
+    </message>
+    <message>
+        <source>expected a field’s name in double quotes</source>
+        <translation>큰따옴표로 감싼 필드 이름이 와야 합니다</translation>
+    </message>
+    <message>
+        <source>JSON spells these values true, false and null</source>
+        <translation>JSON에서는 이 값을 true, false, null로 씁니다</translation>
+    </message>
+    <message>
+        <source>write a number without a unit, a separator or a leading zero, such as 3600 or 0.5</source>
+        <translation>숫자는 3600이나 0.5처럼 단위, 구분 기호, 불필요한 0 없이 쓰세요</translation>
+    </message>
+    <message>
+        <source>a text value needs double quotes on both sides</source>
+        <translation>문자열 값은 양쪽을 큰따옴표로 감싸야 합니다</translation>
+    </message>
+</context>
+<context>
     <name>LabStatus</name>
     <message>
         <source>%1 (next run: %2)</source>
@@ -8663,7 +8750,7 @@ email</source>
     </message>
     <message>
         <source>%1 leaves a job without its %2.</source>
-        <translation>%1 작업만 남고 %2 처리는 누락됩니다.</translation>
+        <translation>%1 %2 없이 작업만 남습니다.</translation>
     </message>
     <message>
         <source>one %1 for the request %2</source>
@@ -8739,7 +8826,7 @@ email</source>
     </message>
     <message>
         <source>The server already knew %1, so the second order got no job of its own.</source>
-        <translation>이미 처리된 키(%1)여서 두 번째 주문의 작업은 만들어지지 않았습니다.</translation>
+        <translation>두 번째 주문의 작업은 만들어지지 않았습니다. 서버가 이미 처리한 요청과 키가 같았기 때문입니다: %1</translation>
     </message>
     <message>
         <source>needless call</source>
@@ -9144,10 +9231,6 @@ email</source>
     <message>
         <source>Left unchanged, because the download has their number with another name: %1</source>
         <translation>번호가 같은 제출물의 이름이 달라서 그대로 둔 학생: %1</translation>
-    </message>
-    <message>
-        <source>The download has these students under another name. If that is a group’s, only this member got the score, so enter it for the others: %1</source>
-        <translation>다음 학생은 제출물에 다른 이름이 붙어 있습니다. 그룹 이름이라면 이 학생에게만 점수를 넣었으니, 나머지 구성원의 점수는 직접 입력하세요: %1</translation>
     </message>
     <message>
         <source>Left out of the copy, because they have no student ID: %1</source>
@@ -9564,6 +9647,14 @@ email</source>
     <message>
         <source>The jobs %1 have the same scope and payload, but the service has only %2.</source>
         <translation>작업 %1의 scope와 payload는 같은데, 서비스에는 %2만 있습니다.</translation>
+    </message>
+    <message>
+        <source>The download has these students under another name. If that is a group’s, Canvas copies the score to the other members, unless the assignment grades students individually. Check after the import: %1</source>
+        <translation>다음 학생은 제출물에 다른 이름이 붙어 있습니다. 그룹 이름이라면, 학생별로 채점하는 과제가 아닌 한 Canvas가 나머지 구성원에게 점수를 복사합니다. 가져온 뒤에 확인하세요: %1</translation>
+    </message>
+    <message>
+        <source>Some versions of Moodle skip a score of 0, and keep the earlier grade. Check these after the upload, and enter the 0 by hand if needed: %1</source>
+        <translation>Moodle의 일부 버전은 0점을 건너뛰고 기존 성적을 남깁니다. 업로드한 뒤 다음 학생을 확인하고, 필요하면 0점을 직접 입력하세요: %1</translation>
     </message>
 </context>
 <context>
@@ -11187,10 +11278,6 @@ email</source>
         <translation>고친 핸들러가 동시에 오는 요청을 견딥니다.</translation>
     </message>
     <message>
-        <source>This handler deduplicates retries and survives crashes, but it has a race condition. On the tab “Try it”, press Send and step twice, and step the two processes so that both insert a job.</source>
-        <translation>이 핸들러는 재시도의 중복을 제거하고 비정상 종료도 견디지만, 경쟁 조건이 있습니다. ‘직접 실행’ 탭에서 ‘보내고 단계 실행’을 두 번 누른 뒤, 두 프로세스가 모두 작업을 넣도록 진행해 보세요.</translation>
-    </message>
-    <message>
         <source>Step both processes past the SELECT before either commits. `INSERT OR IGNORE` then hides the primary key conflict. To repair it, make the lookup and the INSERTs one write transaction.</source>
         <translation>두 프로세스가 모두 SELECT를 지날 때까지 어느 쪽도 커밋하지 않게 하세요. 그러면 `INSERT OR IGNORE`가 기본 키 충돌을 숨깁니다. 고치려면 조회와 INSERT를 쓰기 트랜잭션 하나로 묶으세요.</translation>
     </message>
@@ -11301,6 +11388,10 @@ email</source>
     <message>
         <source>Remove the call, and put this before `BEGIN IMMEDIATE`, where it holds no lock. A replay then repeats the call, which is safe because this service never forgets a key:</source>
         <translation>기존 호출을 지우고, 잠금을 잡기 전인 `BEGIN IMMEDIATE` 앞에 다음 코드를 넣으세요. 이미 처리한 요청의 재시도에서도 호출하게 되지만, 이 서비스는 키를 잊지 않으므로 안전합니다.</translation>
+    </message>
+    <message>
+        <source>This handler deduplicates retries and survives crashes, but it has a race condition. On the tab “Try it”, press “Send and step” twice, then step the two processes so that both insert a job.</source>
+        <translation>이 핸들러는 재시도의 중복을 제거하고 비정상 종료도 견디지만, 경쟁 조건이 있습니다. ‘직접 실행’ 탭에서 ‘보내고 단계 실행’을 두 번 누른 뒤, 두 프로세스가 모두 작업을 넣도록 진행해 보세요.</translation>
     </message>
 </context>
 <context>
@@ -11559,24 +11650,8 @@ email</source>
         <translation>파일이 비어 있습니다.</translation>
     </message>
     <message>
-        <source>JSON does not allow comments; remove the comment</source>
-        <translation>JSON에는 주석을 쓸 수 없습니다. 주석을 지우세요</translation>
-    </message>
-    <message>
-        <source>the file contains a Markdown code fence (```); keep only the JSON inside it</source>
-        <translation>파일에 Markdown 코드 블록 표시(```)가 있습니다. 그 안의 JSON만 남기세요</translation>
-    </message>
-    <message>
-        <source>JSON does not allow a comma before a closing bracket; remove the comma</source>
-        <translation>JSON에서는 닫는 괄호 앞에 쉼표를 쓸 수 없습니다. 쉼표를 지우세요</translation>
-    </message>
-    <message>
         <source>The file is too large: the limit is %L1 JSON values.</source>
         <translation>파일이 너무 큽니다. JSON 값은 최대 %L1개입니다.</translation>
-    </message>
-    <message>
-        <source>use straight quotes (&quot;) instead of curly quotes (“ ”)</source>
-        <translation>둥근 따옴표(“ ”) 대신 곧은 따옴표(&quot;)를 사용하세요</translation>
     </message>
     <message>
         <source>The file is not valid UTF-8. Save it again with UTF-8 encoding.</source>
@@ -12549,6 +12624,14 @@ email</source>
         <source>DB rollback</source>
         <translation>DB만 롤백</translation>
     </message>
+    <message>
+        <source>same steps, backoff %1</source>
+        <translation>같은 단계, 백오프 %1</translation>
+    </message>
+    <message>
+        <source>same steps, backoff %1 to %2</source>
+        <translation>같은 단계, 백오프 %1~%2</translation>
+    </message>
 </context>
 <context>
     <name>TrafficCaption</name>
@@ -12812,10 +12895,6 @@ email</source>
         <translation>예제 핸들러에 경쟁을 일으켜 중복 작업을 만들어 보세요.</translation>
     </message>
     <message>
-        <source>Press Send and step twice to start two processes. Then choose which one takes each step.</source>
-        <translation>‘보내고 단계 실행’을 두 번 눌러 프로세스 2개를 시작한 뒤, 원하는 순서로 한 단계씩 진행하세요.</translation>
-    </message>
-    <message>
         <source>No duplicate yet. Press Empty tables, start two processes, and step both past the SELECT before either commits.</source>
         <translation>아직 중복이 없습니다. ‘테이블 비우기’를 누르고 프로세스 2개를 시작한 뒤, 둘 다 SELECT를 실행할 때까지 어느 쪽도 커밋하지 않게 하세요.</translation>
     </message>
@@ -12898,6 +12977,10 @@ email</source>
     <message>
         <source>Rejected: %1.</source>
         <translation>거절: %1회.</translation>
+    </message>
+    <message>
+        <source>Press “Send and step” twice to start two processes. Then choose which one takes each step.</source>
+        <translation>‘보내고 단계 실행’을 두 번 눌러 프로세스 2개를 시작한 뒤, 원하는 순서로 한 단계씩 진행하세요.</translation>
     </message>
 </context>
 <context>
@@ -16900,6 +16983,10 @@ any level</source>
         <source>Make the undone change again</source>
         <translation>되돌린 변경을 다시 적용합니다</translation>
     </message>
+    <message>
+        <source>Add a run, a text slide, or the slides of another file</source>
+        <translation>실행, 텍스트 슬라이드, 다른 파일의 슬라이드를 추가합니다</translation>
+    </message>
 </context>
 <context>
     <name>retrylab::MainWindow</name>
@@ -17227,6 +17314,14 @@ any level</source>
     <message>
         <source>Leave these temporary settings, and run live traffic with “%1”</source>
         <translation>임시 설정을 끝내고 ‘%1’ 설계로 실시간 트래픽을 실행합니다</translation>
+    </message>
+    <message>
+        <source>Compare with backoff</source>
+        <translation>백오프를 넣어 비교</translation>
+    </message>
+    <message>
+        <source>Repeat the traffic with a backoff that starts at %1 ms</source>
+        <translation>%1ms에서 시작하는 백오프로 트래픽을 다시 실행합니다</translation>
     </message>
 </context>
 <context>
@@ -19239,7 +19334,7 @@ any level</source>
     </message>
     <message>
         <source>The trace is too long for one slide. This is page %1 of %2.</source>
-        <translation>트레이스가 길어 여러 장으로 나뉩니다. %2장 중 %1번째입니다.</translation>
+        <translation>트레이스가 길어 여러 장으로 나뉩니다. 지금은 %1/%2쪽입니다.</translation>
     </message>
     <message>
         <source>The slide as it is exported.</source>
@@ -19435,6 +19530,10 @@ any level</source>
     <message>
         <source>Remove the selected slides (Delete)</source>
         <translation>선택한 슬라이드를 삭제합니다 (Delete)</translation>
+    </message>
+    <message>
+        <source>The slides of the lecture. Drag one to move it, or press Alt+Up or Alt+Down.</source>
+        <translation>강의의 슬라이드 목록입니다. 끌어서 옮기거나 Alt+Up, Alt+Down을 누르세요.</translation>
     </message>
 </context>
 <context>
@@ -20118,10 +20217,6 @@ any level</source>
         <translation>&lt;b&gt;강제 종료:&lt;/b&gt; 줄 번호를 클릭하거나 편집기에서 F9를 누르세요. 다음 프로세스가 그 줄 직전에 강제 종료됩니다. 그런 다음 다시 보내세요.</translation>
     </message>
     <message>
-        <source>&lt;b&gt;Race:&lt;/b&gt; press Send and step twice, and step the two processes in turn.</source>
-        <translation>&lt;b&gt;경쟁:&lt;/b&gt; ‘보내고 단계 실행’을 두 번 누르고, 두 프로세스를 번갈아 한 단계씩 진행하세요.</translation>
-    </message>
-    <message>
         <source>process %1: %2</source>
         <translation>프로세스 %1: %2</translation>
     </message>
@@ -20138,12 +20233,16 @@ any level</source>
         <translation>&lt;b&gt;주문:&lt;/b&gt; ‘보내기’를 누르세요. 시도마다 시뮬레이션 시각이 표시됩니다.</translation>
     </message>
     <message>
-        <source>&lt;b&gt;Recovery:&lt;/b&gt; press Send and step, and change the server between two attempts.</source>
+        <source>&lt;b&gt;Relay:&lt;/b&gt; press Run relay for one pass. You can kill it or step it, like a request.</source>
+        <translation>&lt;b&gt;전달:&lt;/b&gt; ‘전달 실행’을 누르면 한 차례 전달합니다. 요청과 마찬가지로 강제 종료하거나 단계 실행할 수 있습니다.</translation>
+    </message>
+    <message>
+        <source>&lt;b&gt;Recovery:&lt;/b&gt; press “Send and step”, and change the server between two attempts.</source>
         <translation>&lt;b&gt;복구:&lt;/b&gt; ‘보내고 단계 실행’을 누르고, 시도와 시도 사이에 서버 상태를 바꿔 보세요.</translation>
     </message>
     <message>
-        <source>&lt;b&gt;Relay:&lt;/b&gt; press Run relay for one pass. You can kill it or step it, like a request.</source>
-        <translation>&lt;b&gt;전달:&lt;/b&gt; ‘전달 실행’을 누르면 한 차례 전달합니다. 요청과 마찬가지로 강제 종료하거나 단계 실행할 수 있습니다.</translation>
+        <source>&lt;b&gt;Race:&lt;/b&gt; press “Send and step” twice, then step the two processes in turn.</source>
+        <translation>&lt;b&gt;경쟁:&lt;/b&gt; ‘보내고 단계 실행’을 두 번 누르고, 두 프로세스를 번갈아 한 단계씩 진행하세요.</translation>
     </message>
 </context>
 <context>

@@ -26,7 +26,7 @@ class TestStructure : public QObject
         {"ui/export", {{"blocks"}}},
         {"ui/pages", {{"lecture"}, {"classroom", "course", "designs", "durability", "lab", "retention"}, {"coding", "puzzles"}}},
         {"ui/pages/coding", {{"playback"}, {"editor"}}},
-        {"ui/pages/lab", {{"presentation", "settings"}, {"state"}}},
+        {"ui/pages/lab", {{"bars", "presentation", "settings"}, {"state"}}},
         {"ui/pages/lecture", {{"editor", "presenting"}, {"document"}}},
         {"ui/views",
          {{"durability", "questions", "run"}, {"code", "guarantees", "steps", "tables", "timeline"}, {"explanation", "trace"}}},

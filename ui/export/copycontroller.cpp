@@ -4,6 +4,7 @@
 #include "export/parttext.h"
 #include "export/shownpart.h"
 #include "widgets/screenreader.h"
+#include "session/pageview.h"
 
 #include <QAbstractItemView>
 #include <QAbstractSpinBox>
@@ -53,6 +54,15 @@ bool copyTextOf(QWidget *widget)
     return hasSelection || copyFromEditor<QTextEdit>(widget) || copyFromEditor<QPlainTextEdit>(widget);
 }
 
+QImage pictureOfPage(const QWidget &window)
+{
+    for (const PageView *page : window.findChildren<PageView *>()) {
+        if (QImage own = page->isVisible() ? page->ownPicture() : QImage(); !own.isNull())
+            return own;
+    }
+    return clipboardImage(figureOfPage(window));
+}
+
 } // namespace
 
 CopyController::CopyController(QWidget *window)
@@ -61,7 +71,7 @@ CopyController::CopyController(QWidget *window)
                            QT_TR_NOOP("Copy the selected text or table, or else a picture of this page’s diagrams and tables"),
                            [this] { copy(); })),
       m_copyPage(m_actions.add({}, QT_TR_NOOP("Copy figure"), QT_TR_NOOP("Copy a picture of this page’s diagrams and tables"),
-                               [this] { putOnClipboard(clipboardImage(figureOfPage(*m_window)), {}); }))
+                               [this] { putOnClipboard(pictureOfPage(*m_window), {}); }))
 {
     m_copy->setObjectName(u"copyShown"_s);
     m_copyPage->setObjectName(u"copyFigure"_s);
@@ -99,7 +109,7 @@ void CopyController::copy()
     if (const PartText text = part && part->isVisible() ? PartText::of(*part) : PartText(); part && !text.rows.isEmpty())
         putOnClipboard(clipboardImage(figureOfPart(*part)), text);
     else
-        putOnClipboard(clipboardImage(figureOfPage(*m_window)), {});
+        putOnClipboard(pictureOfPage(*m_window), {});
 }
 
 bool CopyController::showMenu(const QContextMenuEvent &event)

@@ -60,6 +60,8 @@ public:
         return shown.size() == 1 && endOf(shown.constFirst()).hasEnded() ? std::optional(SavedRun{shown.constFirst()})
                                                                          : std::nullopt;
     }
+    /// What Copy copies in place of the page's diagrams and tables, if anything.
+    virtual QImage ownPicture() const { return {}; }
     FigureContent figureContent() const override { return {}; }
     QList<std::pair<QString, Sheet>> sheets() const override { return {}; }
 

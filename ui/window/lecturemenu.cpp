@@ -24,27 +24,34 @@ LectureMenu::LectureMenu(QWidget *window, RunFiles &files, QString workerProgram
     m_openSupplied = addEntry(*this, u"editChapter"_s, QT_TR_NOOP("Open the supplied lecture"),
                               QT_TR_NOOP("Edit or export a copy of it on the Lecture page"), [this] { openSupplied(false); });
     addSeparator();
-    m_new = addEntry(*this, u"newLecture"_s, QT_TR_NOOP("New lecture"), QT_TR_NOOP("Start a lecture with a title slide"),
-                     [this] { Q_EMIT newWanted(); });
-    m_open = addEntry(*this, u"openLecture"_s, QT_TR_NOOP("Open a lecture…"), QT_TR_NOOP("Open a file on the Lecture page"),
-                      [this] { Q_EMIT fileWanted(); });
     addEntry(*this, u"addToLecture"_s, QT_TR_NOOP("Add to lecture"),
              QT_TR_NOOP("Add the finished run to the open lecture, or start a new lecture with it"),
              [this] { Q_EMIT addWanted(); })
         ->setShortcut(Qt::CTRL | Qt::Key_L);
-    m_saveAs = addEntry(*this, u"saveLectureAs"_s, QT_TR_NOOP("Save the lecture as…"),
-                        QT_TR_NOOP("Save the lecture under another name"), [this] { m_files.lecture().saveAs(); });
-    m_close = addEntry(*this, u"closeLecture"_s, QT_TR_NOOP("Close the lecture"), nullptr,
-                       [this] { m_files.lecture().closeThen([] {}); });
+    // The Lecture page offers the following.
+    m_new = makeAction(u"newLecture"_s, QT_TR_NOOP("New lecture"), QT_TR_NOOP("Start a lecture with a title slide"),
+                       [this] { Q_EMIT newWanted(); });
+    m_open = makeAction(u"openLecture"_s, QT_TR_NOOP("Open a lecture…"), QT_TR_NOOP("Open a file on the Lecture page"),
+                        [this] { Q_EMIT fileWanted(); });
+    m_saveAs = makeAction(u"saveLectureAs"_s, QT_TR_NOOP("Save the lecture as…"),
+                          QT_TR_NOOP("Save the lecture under another name"), [this] { m_files.lecture().saveAs(); });
+    m_close = makeAction(u"closeLecture"_s, QT_TR_NOOP("Close the lecture"), nullptr,
+                         [this] { m_files.lecture().closeThen([] {}); });
     addExports();
     connect(&files.lecture().document(), &LectureDocument::replaced, this, &LectureMenu::retranslate);
+}
+
+QAction *LectureMenu::makeAction(const QString &id, const char *name, const char *tip, const std::function<void()> &act)
+{
+    QAction *action = m_actions.add({}, name, tip, act);
+    action->setObjectName(id);
+    return action;
 }
 
 QAction *LectureMenu::addEntry(QMenu &menu, const QString &id, const char *name, const char *tip,
                                const std::function<void()> &act)
 {
-    QAction *action = m_actions.add({}, name, tip, act);
-    action->setObjectName(id);
+    QAction *action = makeAction(id, name, tip, act);
     menu.addAction(action);
     return action;
 }

@@ -30,6 +30,7 @@ Q_SIGNALS:
     void addWanted();
 
 private:
+    QAction *makeAction(const QString &id, const char *name, const char *tip, const std::function<void()> &act);
     QAction *addEntry(QMenu &menu, const QString &id, const char *name, const char *tip, const std::function<void()> &act);
     void addExports();
     void exportAs(const QString &kind, const QString &preset = {});

@@ -1,6 +1,6 @@
 #include "window/lectureworkflow.h"
 
-#include "pages/lab/savedrunbar.h"
+#include "pages/lab/bars/savedrunbar.h"
 #include "pages/lecture/document/lecturedocument.h"
 #include "pages/lecture/presenting/guaranteeprefetcher.h"
 #include "pages/lecture/presenting/presentation.h"

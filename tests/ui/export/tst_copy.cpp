@@ -403,7 +403,13 @@ private Q_SLOTS:
         m_window->setPresenting(true);
         QCOMPARE(tiles->shown().cut, saved);
         m_window->setPresenting(false);
-        const QString text = copiedWords("inside-commit").join(u' ');
+        find<QAction>("copyFigure")->trigger();
+        QCOMPARE(QGuiApplication::clipboard()->image().size(), QSize(1920, 1080)); // The whole slide.
+        const Figure figure(find<Pages>()->current()->figureContent(), {});
+        const auto probe = TextProbe::of(figure.size(), [&figure](QPainter &painter) { figure.paint(painter); });
+        QString text;
+        for (const TextProbe::Word &word : probe->words())
+            text += word.text + u' ';
         QVERIFY2(text.contains("lab.sqlite-journal") && text.contains("restores the old pages"), qPrintable(text));
     }
 

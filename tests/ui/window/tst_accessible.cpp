@@ -11,6 +11,8 @@
 #include <QListWidget>
 #include <QPushButton>
 #include <QStackedWidget>
+#include <QButtonGroup>
+#include <QRadioButton>
 
 using namespace retrylab;
 
@@ -163,6 +165,10 @@ private:
         QWidget *at = first;
         do {
             reached << at;
+            if (const auto *radio = qobject_cast<QRadioButton *>(at); radio && radio->group()) { // They are one tab stop.
+                for (QAbstractButton *other : radio->group()->buttons())
+                    reached << other;
+            }
             const QAccessibleInterface *heard = QAccessible::queryAccessibleInterface(at);
             if (!heard || heard->text(QAccessible::Name).trimmed().isEmpty())
                 faults << "has no name: " + nameOf(at);

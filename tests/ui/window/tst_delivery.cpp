@@ -1,5 +1,5 @@
 #include "model/history/safety.h"
-#include "pages/lab/deliverybar.h"
+#include "pages/lab/bars/deliverybar.h"
 #include "pages/lab/labview.h"
 #include "ui/window/showntrace.h"
 #include "ui/window/windowtest.h"

@@ -1,7 +1,7 @@
 #include "export/runfile/runfile.h"
 #include "narration/why.h"
 #include "pages/lab/labview.h"
-#include "pages/lab/reconcilebar.h"
+#include "pages/lab/bars/reconcilebar.h"
 #include "ui/window/windowtest.h"
 
 #include <QCheckBox>

@@ -153,6 +153,8 @@ private Q_SLOTS:
             app.showPage(page);
             QVERIFY(!app.hasResult());
             walker.copy();
+            if (page == int(MainWindow::Page::Lecture)) // It runs nothing. tst_copy copies a slide.
+                continue;
             app.run();
             QVERIFY(!app.isFinished());
             walker.copy();

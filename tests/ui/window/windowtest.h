@@ -2,7 +2,7 @@
 
 #include "pages/designs/designsview.h"
 #include "pages/lab/labview.h"
-#include "pages/lab/savedrunbar.h"
+#include "pages/lab/bars/savedrunbar.h"
 #include "pages/lab/settings/killpointlist.h"
 #include "pages/lab/tracecolumn.h"
 #include "support/files/settingsfile.h"

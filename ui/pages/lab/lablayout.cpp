@@ -1,7 +1,7 @@
 #include "pages/lab/lablayout.h"
 
 #include "pages/lab/paneltoggles.h"
-#include "pages/lab/playbackbar.h"
+#include "pages/lab/bars/playbackbar.h"
 #include "pages/lab/presentation/captionbar.h"
 #include "pages/lab/presentation/questiondiagram.h"
 #include "pages/lab/settings/settingsdrawer.h"

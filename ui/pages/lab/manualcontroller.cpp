@@ -1,8 +1,8 @@
 #include "pages/lab/manualcontroller.h"
 
-#include "pages/lab/deliverybar.h"
-#include "pages/lab/playbackbar.h"
-#include "pages/lab/racebar.h"
+#include "pages/lab/bars/deliverybar.h"
+#include "pages/lab/bars/playbackbar.h"
+#include "pages/lab/bars/racebar.h"
 #include "pages/lab/state/experimentmodel.h"
 #include "pages/lab/state/playbackmodel.h"
 #include "pages/lab/state/predictioncontroller.h"

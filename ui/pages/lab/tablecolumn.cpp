@@ -1,6 +1,6 @@
 #include "pages/lab/tablecolumn.h"
 
-#include "pages/lab/reconcilebar.h"
+#include "pages/lab/bars/reconcilebar.h"
 #include "pages/lab/state/playbackmodel.h"
 #include "pages/lab/subjectpanel.h"
 #include "session/labsession.h"

@@ -1,8 +1,8 @@
 #include "pages/lab/tracecolumn.h"
 
 #include "pages/lab/paneltoggles.h"
-#include "pages/lab/playbackbar.h"
-#include "pages/lab/racebar.h"
+#include "pages/lab/bars/playbackbar.h"
+#include "pages/lab/bars/racebar.h"
 #include "pages/lab/state/playbackmodel.h"
 #include "views/code/codepanel.h"
 #include "views/durability/cutoutcomelist.h"

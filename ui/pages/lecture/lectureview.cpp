@@ -114,6 +114,11 @@ FigureContent LectureView::figureContent() const
     return slide ? m_figureOf(*slide) : FigureContent();
 }
 
+QImage LectureView::ownPicture() const
+{
+    return m_slide->picture();
+}
+
 void LectureView::fitColumns()
 {
     constexpr int leftPercent = 19, rightPercent = 23;

@@ -40,6 +40,7 @@ public:
     QList<Recording> runs() const override;
     std::optional<SavedRun> asSlide() const override { return std::nullopt; }
     FigureContent figureContent() const override;
+    QImage ownPicture() const override;
 
 Q_SIGNALS:
     void presentationWanted();

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "pages/lab/labbar.h"
+#include "pages/lab/bars/labbar.h"
 
 class QPushButton;
 

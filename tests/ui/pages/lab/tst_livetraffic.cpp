@@ -410,6 +410,15 @@ private Q_SLOTS:
         QCOMPARE(ends, QStringList(2, ends.value(0)));
     }
 
+    void aRetryStormIsComparedWithBackoff()
+    {
+        finishScenario("retry-storm");
+        QTRY_COMPARE(nextStep(), "Compare with backoff");
+        click<QPushButton>("nextStep");
+        QTRY_VERIFY(now().experiment().policy.backoffMs == 100 && now().hasEnded());
+        QTRY_VERIFY2(sceneText().contains("retries: 660") && sceneText().contains("retries: 60"), qPrintable(sceneText()));
+    }
+
     void aRehearsalStaysOutOfThePresentation()
     {
         finishScenario("traffic-duplicates");

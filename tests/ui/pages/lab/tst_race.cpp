@@ -1,5 +1,5 @@
 #include "pages/lab/labview.h"
-#include "pages/lab/racebar.h"
+#include "pages/lab/bars/racebar.h"
 #include "ui/views/trace/tracereader.h"
 #include "ui/window/windowtest.h"
 

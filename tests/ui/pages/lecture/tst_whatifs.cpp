@@ -49,7 +49,8 @@ class TestWhatIfs : public QObject, private PresentingTest
     void waitForRest()
     {
         for (int round = 0; round < 2; ++round) { // The first may start a what-if that plays by itself.
-            waitUntil([&] { return m_window->session().pendingStarts() == 0 && isResting() && !m_window->session().isCatchingUp(); });
+            waitUntil(
+                [&] { return m_window->session().pendingStarts() == 0 && isResting() && !m_window->session().isCatchingUp(); });
             const auto isReached = std::make_shared<std::atomic<bool>>(false);
             m_window->session().onRun([isReached](Run &) { *isReached = true; });
             waitUntil([&] { return isReached->load(); });

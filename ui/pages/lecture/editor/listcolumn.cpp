@@ -84,6 +84,7 @@ void ListColumn::retranslate()
         action->setToolTip(key.isEmpty() ? tip : QStringLiteral("%1 (%2)").arg(tip, key));
     };
     m_add->setText(tr("Add slide"));
+    m_add->setToolTip(tr("Add a run, a text slide, or the slides of another file"));
     name(m_addRun, tr("A run from the Lab"), tr("Go to the Lab, where “Add to lecture” adds a finished run"));
     name(m_addText, tr("Text slide"), tr("Add a slide with only text after the selected one"));
     name(m_addTitle, tr("Title slide"), tr("Add a slide with only text at the start"));

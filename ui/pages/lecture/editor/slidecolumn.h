@@ -23,6 +23,7 @@ public:
     void setAnswerShown(bool shown);
     /// The selected slide with the results found so far. Nothing if the lecture has no slides.
     std::optional<SavedRun> computedSlide() const;
+    QImage picture() const { return m_preview->fullPicture(); }
 
 Q_SIGNALS:
     /// The user has turned to the answer.

@@ -177,6 +177,7 @@ void SlideList::applyDraggedOrder()
 void SlideList::retranslate()
 {
     setAccessibleName(tr("Slides"));
+    setWhatsThis(tr("The slides of the lecture. Drag one to move it, or press Alt+Up or Alt+Down."));
     m_up->setText(tr("Move up"));
     m_down->setText(tr("Move down"));
     m_remove->setText(tr("Remove"));

@@ -10,6 +10,19 @@ namespace {
 // Each is longer than the gap between two keys, when one is held and when the user types.
 constexpr int kSelectionPauseMs = 50, kTypingPauseMs = 250;
 
+QImage paintedPage(const SlidePreview::Painting &painting, QSize pixels, const QColor &background)
+{
+    QImage image(pixels, QImage::Format_ARGB32_Premultiplied); // With an alpha channel, text has no coloured fringes.
+    image.fill(background);
+    QPainter painter(&image);
+    painter.setRenderHint(QPainter::Antialiasing);
+    const qreal scale = qreal(pixels.width()) / SlidePreview::pageSize.width();
+    painter.scale(scale, scale);
+    if (painting)
+        painting(painter);
+    return image;
+}
+
 } // namespace
 
 SlidePreview::SlidePreview(Renderer renderer) : m_renderer(std::move(renderer))
@@ -44,21 +57,21 @@ void SlidePreview::setPage(int page)
     Q_EMIT pageShown();
 }
 
+QImage SlidePreview::fullPicture() const
+{
+    if (!m_side)
+        return {};
+    return paintedPage(m_renderer(*m_side, Scheme::Light).value(m_page), pageSize * 1.5, Qt::white)
+        .convertToFormat(QImage::Format_RGB32);
+}
+
 void SlidePreview::paintEvent(QPaintEvent *)
 {
     QRect area({}, pageSize.scaled(size() - QSize(2, 2), Qt::KeepAspectRatio));
     area.moveTopLeft({(width() - area.width()) / 2, 1});
     const Colors &colors = colorsOf(palette());
-    if (const QSize pixels = area.size() * devicePixelRatioF(); m_image.size() != pixels) {
-        m_image = QImage(pixels, QImage::Format_RGB32);
-        m_image.fill(colors.base);
-        QPainter page(&m_image);
-        page.setRenderHint(QPainter::Antialiasing);
-        const qreal scale = qreal(pixels.width()) / pageSize.width();
-        page.scale(scale, scale);
-        if (m_page < pageCount())
-            m_pages.at(m_page)(page);
-    }
+    if (const QSize pixels = area.size() * devicePixelRatioF(); m_image.size() != pixels)
+        m_image = paintedPage(m_pages.value(m_page), pixels, colors.base);
     QPainter painter(this);
     painter.fillRect(area.adjusted(-1, -1, 1, 1), colors.line);
     painter.drawImage(area, m_image);

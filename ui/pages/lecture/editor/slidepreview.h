@@ -37,6 +37,8 @@ public:
     int pageCount() const { return int(m_pages.size()); }
     int page() const { return m_page; }
     void setPage(int page);
+    /// The current page in the light theme, at 1920x1080. Null without a slide.
+    QImage fullPicture() const;
 
     bool hasHeightForWidth() const override { return true; }
     int heightForWidth(int width) const override { return width * pageSize.height() / pageSize.width(); }

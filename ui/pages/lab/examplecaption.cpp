@@ -1,9 +1,9 @@
-#include "pages/lab/presentation/examplecaption.h"
+#include "pages/lab/examplecaption.h"
 
 #include "export/lecture/scenario.h"
 #include "pages/lab/lablayout.h"
 #include "pages/lab/presentation/captionbar.h"
-#include "pages/lab/presentation/comparisoncontroller.h"
+#include "pages/lab/comparisoncontroller.h"
 #include "pages/lab/presentation/scenariocontroller.h"
 #include "pages/lab/state/playbackmodel.h"
 

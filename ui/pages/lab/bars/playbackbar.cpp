@@ -1,6 +1,6 @@
-#include "pages/lab/playbackbar.h"
+#include "pages/lab/bars/playbackbar.h"
 
-#include "pages/lab/deliverybar.h"
+#include "pages/lab/bars/deliverybar.h"
 #include "pages/lab/state/playbackmodel.h"
 #include "widgets/card.h"
 #include "widgets/reservedplace.h"

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "export/runfile/runfile.h"
-#include "pages/lab/labbar.h"
+#include "pages/lab/bars/labbar.h"
 
 class QLabel;
 class QToolButton;

@@ -1,4 +1,4 @@
-#include "pages/lab/deliverybar.h"
+#include "pages/lab/bars/deliverybar.h"
 
 #include "support/i18n/ordinal.h"
 

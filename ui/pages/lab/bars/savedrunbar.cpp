@@ -1,4 +1,4 @@
-#include "pages/lab/savedrunbar.h"
+#include "pages/lab/bars/savedrunbar.h"
 
 #include "export/lecture/settingstext.h"
 #include "export/lecture/slide.h"

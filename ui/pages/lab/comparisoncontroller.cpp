@@ -1,4 +1,4 @@
-#include "pages/lab/presentation/comparisoncontroller.h"
+#include "pages/lab/comparisoncontroller.h"
 
 #include "model/history/timeline.h"
 #include "model/history/trafficscore.h"

@@ -1,8 +1,8 @@
-#include "pages/lab/presentation/presenter.h"
+#include "pages/lab/presenter.h"
 
 #include "model/history/timeline.h"
 #include "narration/keymoments.h"
-#include "pages/lab/presentation/comparisoncontroller.h"
+#include "pages/lab/comparisoncontroller.h"
 #include "pages/lab/presentation/sidebyside.h"
 #include "pages/lab/state/labdriver.h"
 #include "pages/lab/state/playbackmodel.h"

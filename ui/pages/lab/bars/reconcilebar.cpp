@@ -1,4 +1,4 @@
-#include "pages/lab/reconcilebar.h"
+#include "pages/lab/bars/reconcilebar.h"
 
 #include "model/history/moment.h"
 #include "model/history/reconciliation.h"

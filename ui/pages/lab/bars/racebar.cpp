@@ -1,4 +1,4 @@
-#include "pages/lab/racebar.h"
+#include "pages/lab/bars/racebar.h"
 
 #include "widgets/theme.h"
 
