@@ -61,6 +61,8 @@ if [ "$part" = --full ] || [ "$part" = --postgresql ]; then
 postgresql: the database of the HTTP example
 python3-flask: the HTTP example uses it
 python3-psycopg: the HTTP example uses it
+python3-psycopg-pool: a test gives the HTTP example a connection pool
+gunicorn: serves the HTTP example
 curl: sends requests to the HTTP example"
     install_wrapper='sh tests/nocluster.sh'
 fi

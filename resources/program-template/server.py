@@ -1,10 +1,11 @@
 """POST /jobs creates one job per Idempotency-Key. Needs Flask, psycopg 3 and PostgreSQL.
 
 Run: DATABASE_URL=postgresql://USER@HOST/DATABASE python3 server.py
-The guide "HTTP and PostgreSQL" in Retry Lab's manual explains the code.
-Left out: authentication, deleting old keys, a connection pool and a production web server.
+The guide "HTTP and PostgreSQL" in Retry Lab's manual explains the code, and how to run it under gunicorn.
+Left out: authentication, deleting old keys and a connection pool.
 """
 import hashlib
+import io
 import json
 import os
 import re
@@ -12,20 +13,31 @@ import re
 import psycopg
 from flask import Flask, Response, abort, request
 from psycopg.rows import TupleRow
-from werkzeug.exceptions import HTTPException, ServiceUnavailable
+from werkzeug.exceptions import HTTPException, InternalServerError, ServiceUnavailable
 
 DATABASE_URL = os.environ.get("DATABASE_URL", "")  # If empty, PGHOST, PGDATABASE and so on apply.
 DOCUMENTATION = "https://datatracker.ietf.org/doc/draft-ietf-httpapi-idempotency-key-header/"
 QUOTED_KEY = re.compile(r'"([ !#-\[\]-~]|\\["\\]){1,255}"')  # A Structured Field string (RFC 8941).
 MAX_BODY = 10_000
+# SQLSTATE prefixes: lost connection, failover, deadlock, lack of resources, timeouts, shutdown and I/O errors.
+TEMPORARY = ("08", "25006", "25P03", "25P04", "40", "53", "55P03", "57", "58")
 SCHEMA = """
 CREATE TABLE IF NOT EXISTS jobs (id bigint GENERATED ALWAYS AS IDENTITY PRIMARY KEY, payload text NOT NULL);
-CREATE TABLE IF NOT EXISTS requests (
-    scope text, rid text, fingerprint text NOT NULL, status integer, body text,
+CREATE TABLE IF NOT EXISTS requests (scope text, rid text, fingerprint text NOT NULL, status integer, body text,
     created_at timestamptz NOT NULL DEFAULT now(), PRIMARY KEY (scope, rid));
 """
 
 app = Flask(__name__)
+
+
+def connect() -> psycopg.Connection[TupleRow]:
+    return psycopg.connect(DATABASE_URL, autocommit=True, client_encoding="UTF8", connect_timeout=5)
+
+
+def create_job(db: psycopg.Connection[TupleRow], payload: str) -> tuple[int, object]:
+    """Your work goes here. What it returns is stored and replayed. An exception rolls back and frees the key."""
+    [(job,)] = db.execute("INSERT INTO jobs (payload) VALUES (%s) RETURNING id", (payload,))
+    return 201, {"job": job}
 
 
 @app.post("/jobs")
@@ -36,48 +48,53 @@ def submit() -> Response:
     rid = request.headers.get("Idempotency-Key", "").strip()
     if not QUOTED_KEY.fullmatch(rid):
         abort(400, "Send one Idempotency-Key: 1 to 255 ASCII characters in double quotes.")
-    data = request.stream.read(MAX_BODY + 1)
-    payload = parse_payload(data)
-    fingerprint = hashlib.sha256(data).hexdigest()
+    payload = read_payload()
+    fingerprint = hashlib.sha256(request.get_data()).hexdigest()
 
-    with psycopg.connect(DATABASE_URL) as db:  # One transaction: it commits at the end, or rolls back on an exception.
-        db.isolation_level = psycopg.IsolationLevel.READ_COMMITTED  # Each statement sees the latest commits.
-        db.execute("SET LOCAL idle_in_transaction_session_timeout = '5s'")  # Frees the key if this process hangs.
-        if claim(db, scope, rid, fingerprint):
-            [(job,)] = db.execute("INSERT INTO jobs (payload) VALUES (%s) RETURNING id", (payload,))
-            status, body = 201, json.dumps({"job": job}) + "\n"
-            db.execute("UPDATE requests SET status = %s, body = %s WHERE scope = %s AND rid = %s",
-                       (status, body, scope, rid))
-        else:
-            [(old_fingerprint, status, body)] = db.execute(
-                "SELECT fingerprint, status, body FROM requests WHERE scope = %s AND rid = %s", (scope, rid))
-            if old_fingerprint != fingerprint:
+    with connect() as db, db.transaction():  # Commits at the end, or rolls back on an exception.
+        db.execute("SET TRANSACTION ISOLATION LEVEL READ COMMITTED")  # Each statement sees the latest commits.
+        db.execute("SET LOCAL statement_timeout = '5s'")  # Frees the key if a statement is blocked,
+        db.execute("SET LOCAL idle_in_transaction_session_timeout = '5s'")  # or if this process hangs between two.
+        if stored := find_or_claim(db, scope, rid, fingerprint):
+            is_same_request, status, body = stored
+            if not is_same_request:
                 abort(422, "This Idempotency-Key was already used with a different body.")
+        else:
+            status, result = create_job(db, payload)
+            body = json.dumps(result) + "\n"
+            db.execute("UPDATE requests SET status = %s, body = %s WHERE scope = %s AND rid = %s", (status, body, scope, rid))
     return Response(body, status, mimetype="application/json")  # Reply only after the commit.
 
 
-def claim(db: psycopg.Connection[TupleRow], scope: str, rid: str, fingerprint: str) -> bool:
-    """Returns whether the key is new. If another copy's claim is uncommitted, waits for its outcome."""
+def find_or_claim(db: psycopg.Connection[TupleRow], scope: str, rid: str, fingerprint: str) -> TupleRow | None:
+    """Returns the key's record, or None once this transaction has claimed the key."""
     db.execute("SET LOCAL lock_timeout = '1s'")
-    try:
-        inserted = db.execute(
-            "INSERT INTO requests (scope, rid, fingerprint) VALUES (%s, %s, %s)"
-            " ON CONFLICT (scope, rid) DO NOTHING", (scope, rid, fingerprint))
-    except psycopg.errors.LockNotAvailable:
-        abort(409, "A request with this Idempotency-Key is still in progress.")
-    db.execute("SET LOCAL lock_timeout TO DEFAULT")  # The limit is only for the claim.
-    return inserted.rowcount == 1
+    for _ in range(2):  # If another copy wins the claim, read its record. If that is already purged, claim again.
+        if stored := db.execute("SELECT fingerprint = %s, status, body FROM requests WHERE scope = %s AND rid = %s",
+                                (fingerprint, scope, rid)).fetchone():
+            return stored
+        db.execute("LOCK TABLE requests IN ROW EXCLUSIVE MODE")  # INSERT's own lock: waiting for CREATE INDEX is no 409.
+        try:
+            inserted = db.execute("INSERT INTO requests (scope, rid, fingerprint) VALUES (%s, %s, %s)"
+                                  " ON CONFLICT (scope, rid) DO NOTHING", (scope, rid, fingerprint))
+        except psycopg.errors.LockNotAvailable:
+            abort(409, "A request with this Idempotency-Key is still in progress.")
+        if inserted.rowcount == 1:
+            db.execute("SET LOCAL lock_timeout = '5s'")  # The job and its COMMIT may wait longer than a claim.
+            return None
+    abort(503, "The record of this Idempotency-Key keeps changing. Retry with the same key.")
 
 
-def parse_payload(data: bytes) -> str:
-    if len(data) > MAX_BODY:
+def read_payload() -> str:
+    request.stream = io.BytesIO(request.stream.read(MAX_BODY + 1))  # Limits the read, even without a Content-Length.
+    if len(request.get_data()) > MAX_BODY:  # get_data() caches the body, so hooks can read it too.
         abort(413, f"Send a body of at most {MAX_BODY} bytes.")
     try:
-        payload = json.loads(data)["payload"]
+        payload = json.loads(request.get_data())["payload"]
     except (ValueError, KeyError, TypeError, RecursionError):
         payload = None
     if not isinstance(payload, str) or re.search(r"[\0\ud800-\udfff]", payload):  # PostgreSQL cannot store these.
-        abort(400, 'Send a JSON body such as {"payload": "text"}, in valid Unicode without NUL.')
+        abort(400, 'Send a JSON body such as {"payload": "text"} as application/json, in valid Unicode without NUL.')
     return payload
 
 
@@ -92,14 +109,19 @@ def problem(error: HTTPException) -> Response:
     return response
 
 
-@app.errorhandler(psycopg.OperationalError)
-@app.errorhandler(psycopg.errors.IdleInTransactionSessionTimeout)
-def database_unavailable(error: psycopg.Error) -> Response:
-    app.logger.error("%s", error)
-    return problem(ServiceUnavailable("The database is unavailable. The job may or may not exist."))
+@app.errorhandler(psycopg.Error)
+def database_error(error: psycopg.Error) -> Response:
+    app.logger.error("Database error", exc_info=error)
+    if error.sqlstate.startswith(TEMPORARY) if error.sqlstate else isinstance(error, psycopg.OperationalError):
+        return problem(ServiceUnavailable("Temporary database error. The job may or may not exist. Retry with the same key."))
+    return problem(InternalServerError("Database error. Do not retry until the service is fixed; then use the same key."))
 
+
+with connect() as setup, setup.transaction():  # Runs on import, so also under gunicorn.
+    if (encoding := setup.info.parameter_status("server_encoding")) not in ("UTF8", "SQL_ASCII"):
+        raise RuntimeError(f"A {encoding} database cannot store every payload. Use: createdb -T template0 -E UTF8 -l C NAME")
+    setup.execute("SELECT pg_advisory_xact_lock(hashtext('create tables'))")  # Workers start at the same time.
+    setup.execute(SCHEMA)
 
 if __name__ == "__main__":
-    with psycopg.connect(DATABASE_URL) as connection:
-        connection.execute(SCHEMA)
     app.run(host="127.0.0.1", port=int(os.environ.get("PORT", "8000")))

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "app/handlers/stages/freeport.h"
 #include "support/classfolder.h"
 #include "support/files/atomicwrite.h"
 #include "support/terminal.h"
@@ -16,7 +17,6 @@
 #include <algorithm>
 #include <csignal>
 #include <grp.h>
-#include <netinet/in.h>
 #include <sys/prctl.h>
 #include <unistd.h>
 
@@ -60,15 +60,18 @@ public:
                  log());
     }
 
-    QString url() const { return QString("postgresql://test:%1@127.0.0.1:%2/postgres").arg(m_password).arg(m_port); }
+    QString url(const QString &database = "postgres") const
+    {
+        return QString("postgresql://test:%1@127.0.0.1:%2/%3").arg(m_password, QString::number(m_port), database);
+    }
 
     /// Starts a psql that runs the statements written to it.
-    void openSession(QProcess &psql) const { psql.start(tool("psql"), psqlArguments()); }
+    void openSession(QProcess &psql) const { psql.start(tool("psql"), psqlArguments("postgres")); }
 
     /// Returns the rows, one on each line, with "|" between the columns.
-    QString query(const QString &sql) const
+    QString query(const QString &sql, const QString &database = "postgres") const
     {
-        const Ended ended = runProgram(tool("psql"), psqlArguments() << "-c" << sql);
+        const Ended ended = runProgram(tool("psql"), psqlArguments(database) << "-c" << sql);
         if (ended.code != 0)
             QTest::qFail(qPrintable(sql + "\n" + ended.err), __FILE__, __LINE__);
         return ended.out.trimmed();
@@ -88,20 +91,10 @@ private:
         return QStandardPaths::findExecutable(name, folders); // Searches PATH if the list is empty.
     }
 
-    static int freePort()
+    QStringList psqlArguments(const QString &database) const
     {
-        sockaddr_in address{};
-        address.sin_family = AF_INET;
-        address.sin_addr.s_addr = htonl(INADDR_LOOPBACK);
-        auto *generic = reinterpret_cast<sockaddr *>(&address);
-        socklen_t size = sizeof address;
-        const int probe = socket(AF_INET, SOCK_STREAM, 0);
-        const bool isBound = bind(probe, generic, size) == 0 && getsockname(probe, generic, &size) == 0;
-        close(probe);
-        return isBound ? ntohs(address.sin_port) : 0;
+        return words("-X -q -A -t -v ON_ERROR_STOP=1 -d") << url(database);
     }
-
-    QStringList psqlArguments() const { return words("-X -q -A -t -v ON_ERROR_STOP=1 -d") << url(); }
     QByteArray log() const { return bytesOfFile(m_folder.filePath("log")); }
 
     QTemporaryDir m_folder;

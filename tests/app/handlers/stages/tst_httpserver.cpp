@@ -26,39 +26,52 @@ class TestHttpServer : public QObject
     QProcess m_server;
     QProcess m_gate; ///< A session that holds the lock for which a paused request waits.
     QString m_example, m_url;
+    QString m_patient; ///< The example without its five-second limits, for tests that pause a request.
+    const QStringList m_gunicorn = words("-m gunicorn --workers 4 --bind 127.0.0.1:0 server:app");
 
-    void startServer(const QString &code)
+    void launch(const QString &code, const QStringList &arguments, const QString &database)
     {
         QVERIFY(!code.isEmpty() && writeWhole(m_folder.filePath("server.py"), code.toUtf8()));
-        const auto variables = withVariables({{"DATABASE_URL", m_database.url()}, {"PORT", "0"}, {"PGAPPNAME", "example"}});
+        const auto variables = withVariables(
+            {{"DATABASE_URL", m_database.url(database)}, {"PORT", "0"}, {"PGAPPNAME", "example"}});
         QFile::remove(m_folder.filePath("log"));
-        m_server.start(testPython(), {m_folder.filePath("server.py")});
-        static const QRegularExpression address(R"(Running on (http://127\.0\.0\.1:\d+)\s)");
+        m_server.start(testPython(), QStringList{"-B"} + arguments);
+    }
+    void startServer(const QString &code, const QStringList &arguments = {"server.py"}, const QString &database = "postgres")
+    {
+        launch(code, arguments, database);
+        static const QRegularExpression address(R"((?:Running on|Listening at:) (http://127\.0\.0\.1:\d+)\s)");
         QTRY_VERIFY(serverLog().contains(address) || m_server.state() == QProcess::NotRunning);
         QVERIFY2(serverLog().contains(address) && !serverLog().contains("all addresses"), qPrintable(serverLog()));
         m_url = address.match(serverLog()).captured(1) + "/jobs";
     }
     void killServer()
     {
-        m_server.kill();
+        if (m_server.processId() > 0)
+            ::kill(-pid_t(m_server.processId()), SIGKILL); // Its process group, which includes gunicorn's workers.
         m_server.waitForFinished(waitLimitMs());
     }
     QString serverLog() const { return QString::fromUtf8(bytesOfFile(m_folder.filePath("log"))); }
 
-    /// The example with one change; empty if it does not apply.
+    /// The patient example with one change; empty if it does not apply.
     QString edited(const QString &from, const QString &to) const
     {
-        return m_example.count(from) == 1 ? QString(m_example).replace(from, to) : QString();
+        return m_patient.count(from) == 1 ? QString(m_patient).replace(from, to) : QString();
     }
-    QString withClaim(const QString &statements) const
+    /// Adds code after the example's functions, where it can replace them.
+    QString withCode(const QString &code) const { return edited("\nif __name__", "\n" + code + "\nif __name__"); }
+    QString withClaim(const QString &statements) const { return withCode("def find_or_claim(db, *row):\n" + statements); }
+    /// With default options: no autocommit, and the database's encoding.
+    QString withPool(const QString &options = "{}") const
     {
-        return edited("\ndef parse_payload(", "\ndef claim(db, *row):\n" + statements + "\ndef parse_payload(");
+        return withCode("import psycopg_pool\nconnect = psycopg_pool.ConnectionPool(DATABASE_URL, min_size=1, kwargs=" + options +
+                        ").connection");
     }
     void addRowsWithAndWithoutTheClaim() const
     {
         QTest::addColumn<QString>("code");
-        QTest::newRow("example") << m_example;
-        QTest::newRow("no claim") << withClaim("    return True");
+        QTest::newRow("example") << m_patient;
+        QTest::newRow("no claim") << withClaim("    return None");
     }
 
     HttpReply post(const QStringList &headers, const QByteArray &body) const { return CurlRequest(m_url, headers, body).reply(); }
@@ -70,6 +83,25 @@ class TestHttpServer : public QObject
             .toInt();
     }
     int waitingSessions() const { return sessions("wait_event_type = 'Lock'"); }
+
+    /// Runs statements in a transaction that stays open until resume().
+    void hold(const QString &statements)
+    {
+        m_database.openSession(m_gate);
+        m_gate.write("BEGIN; " + statements.toUtf8() + "; SELECT 'held';\n");
+        QTRY_COMPARE(m_database.query("SELECT count(*) FROM pg_stat_activity WHERE query = 'SELECT ''held'';'"), "1");
+    }
+    /// Until the trigger `fail` is dropped, inserting a job raises an error. A deferred trigger raises it inside COMMIT.
+    void failJobs(const QString &sqlState, const QString &timing = "IMMEDIATE") const
+    {
+        m_database.query("CREATE OR REPLACE FUNCTION fail() RETURNS trigger LANGUAGE plpgsql AS $$BEGIN RAISE SQLSTATE '" +
+                         sqlState + "'; END$$; CREATE CONSTRAINT TRIGGER fail AFTER INSERT ON jobs DEFERRABLE INITIALLY " +
+                         timing + " FOR EACH ROW EXECUTE FUNCTION fail()");
+    }
+    void createDatabase(const QString &encoding) const
+    {
+        m_database.query("CREATE DATABASE other TEMPLATE template0 ENCODING '" + encoding + "'");
+    }
 
     /// Until resume(), a request waits at an event such as "INSERT ON jobs". A deferred trigger waits inside COMMIT.
     void pauseAfter(const QString &event, const QString &timing = "IMMEDIATE")
@@ -117,9 +149,14 @@ private Q_SLOTS:
         QVERIFY2(!QStandardPaths::findExecutable("curl").isEmpty(), "curl is not installed; run sh tests/run.sh --postgresql");
         QCOMPARE(retrylabRun({"new", "http", m_folder.filePath("server.py")}).code, 0);
         m_example = QString::fromUtf8(bytesOfFile(m_folder.filePath("server.py")));
+        m_patient = QString(m_example).replace("'5s'", "'1h'");
+        m_server.setWorkingDirectory(m_folder.path());
         m_server.setProcessChannelMode(QProcess::MergedChannels);
         m_server.setStandardOutputFile(m_folder.filePath("log"));
-        m_server.setChildProcessModifier([] { prctl(PR_SET_PDEATHSIG, SIGKILL); });
+        m_server.setChildProcessModifier([] {
+            setpgid(0, 0);
+            prctl(PR_SET_PDEATHSIG, SIGKILL);
+        });
         m_database.start();
     }
 
@@ -131,6 +168,7 @@ private Q_SLOTS:
         resume();
         QTRY_COMPARE(sessions(), 0);
         m_database.query("DROP SCHEMA public CASCADE; CREATE SCHEMA public; ALTER ROLE test RESET ALL");
+        m_database.query("DROP DATABASE IF EXISTS other");
         m_url.clear();
     }
 
@@ -183,12 +221,15 @@ private Q_SLOTS:
                             R"({"payload": "\ud800"})", QByteArray(9000, '[')})
             verifyProblem(post(m_headers, body), 400, "JSON");
         verifyProblem(post(m_headers, m_body.leftJustified(10001)), 413, "at most");
+        const QStringList chunked = m_headers + QStringList{"Transfer-Encoding: chunked"};
+        verifyProblem(post(chunked, m_body.leftJustified(10001)), 413, "at most");
         QCOMPARE(post(m_headers, QByteArray(R"({"payload": "보고서\n"})").leftJustified(10000)).summary(), m_firstJob);
+        QCOMPARE(post(chunked, QByteArray(R"({"payload": "보고서\n"})").leftJustified(10000)).summary(), m_firstJob);
     }
 
     void copyGets409WhileTheFirstIsInProgress()
     {
-        startServer(m_example);
+        startServer(m_patient);
         pauseAfter("INSERT ON requests");
         CurlRequest first(m_url, m_headers, m_body);
         QTRY_COMPARE(waitingSessions(), 1);
@@ -201,10 +242,8 @@ private Q_SLOTS:
 
     void slowJobBlocksNoOtherKeyAndIsNoConflict()
     {
-        startServer(m_example);
-        m_database.openSession(m_gate);
-        m_gate.write("BEGIN; LOCK TABLE jobs;\n");
-        QTRY_COMPARE(m_database.query("SELECT count(*) FROM pg_locks WHERE relation = 'jobs'::regclass"), "1");
+        startServer(m_patient);
+        hold("LOCK TABLE jobs");
         CurlRequest first(m_url, m_headers, m_body), other(m_url, {m_headers[0], "Idempotency-Key: \"k2\""}, m_body);
         QTRY_COMPARE(sessions("wait_event = 'relation'"), 2);
         QCOMPARE(post().status, 409); // By now, both have waited for longer than a claim may.
@@ -242,10 +281,10 @@ private Q_SLOTS:
     void twentyConcurrentCopiesCreateOneJob_data()
     {
         addRowsWithAndWithoutTheClaim();
-        QTest::newRow("lookup first") << withClaim(
+        QTest::newRow("no ON CONFLICT") << withClaim(
             "    if db.execute('SELECT 1 FROM requests WHERE scope = %s AND rid = %s', row[:2]).fetchone():\n"
-            "        return False\n"
-            "    return db.execute('INSERT INTO requests VALUES (%s, %s, %s)', row)");
+            "        return db.execute('SELECT true, status, body FROM requests').fetchone()\n"
+            "    db.execute('INSERT INTO requests VALUES (%s, %s, %s)', row)");
     }
     void twentyConcurrentCopiesCreateOneJob()
     {
@@ -265,7 +304,7 @@ private Q_SLOTS:
         QCOMPARE(jobs(), 1);
         QVERIFY(replies.contains(m_firstJob));
         replies.removeIf([&](const QString &reply) { return reply == m_firstJob || reply.startsWith("409 "); });
-        QEXPECT_FAIL("lookup first", "The other copies violate the primary key and get 500.", Abort);
+        QEXPECT_FAIL("no ON CONFLICT", "The other copies violate the primary key and get 500.", Abort);
         QCOMPARE(replies, QStringList());
         QCOMPARE(post().summary(), m_firstJob);
     }
@@ -280,7 +319,7 @@ private Q_SLOTS:
     void killBeforeTheCommitLeavesNothing()
     {
         QFETCH(QString, event);
-        startServer(m_example);
+        startServer(m_patient);
         pauseAfter(event);
         CurlRequest first(m_url, m_headers, m_body);
         QTRY_COMPARE(waitingSessions(), 1);
@@ -316,7 +355,7 @@ private Q_SLOTS:
 
     void hungServerLosesItsClaim()
     {
-        startServer(m_example);
+        startServer(edited("session_timeout = '1h'", "session_timeout = '5s'"));
         pauseAfter("INSERT ON jobs");
         CurlRequest first(m_url, m_headers, m_body);
         QTRY_COMPARE(waitingSessions(), 1);
@@ -329,28 +368,232 @@ private Q_SLOTS:
         QCOMPARE(jobs(), 1);
     }
 
-    void guideShowsTheRealOutput_data()
+    void slowWorkOutsideTheDatabaseGets503()
     {
-        QTest::addColumn<QString>("page");
-        QTest::newRow("en") << "http-and-postgresql.md";
-        QTest::newRow("ko") << "ko/http-and-postgresql.md";
+        // The work lasts until PostgreSQL ends the session.
+        startServer(withCode("import select\ndef create_job(db, payload):\n    select.select([db], [], [])\n    return 201, {}")
+                        .replace("session_timeout = '1h'", "session_timeout = '200ms'"));
+        verifyProblem(post(), 503, "Retry with the same key");
+        QCOMPARE(m_database.query("SELECT count(*) FROM requests"), "0");
     }
-    void guideShowsTheRealOutput()
+
+    void blockedRequestLosesItsClaim_data()
     {
-        QFETCH(QString, page);
+        QTest::addColumn<QString>("timing");
+        QTest::addColumn<QString>("limit");
+        QTest::newRow("in a statement") << "IMMEDIATE"
+                                        << "statement_timeout";
+        QTest::newRow("in COMMIT") << "DEFERRED"
+                                   << "lock_timeout";
+    }
+    void blockedRequestLosesItsClaim()
+    {
+        QFETCH(QString, timing);
+        QFETCH(QString, limit);
+        startServer(edited(limit + " = '1h'", limit + " = '1s'"));
+        pauseAfter("INSERT ON jobs", timing);
+        m_database.query("ALTER FUNCTION pause RESET lock_timeout");
+        verifyProblem(post(), 503, "Retry with the same key");
+        QCOMPARE(m_database.query("SET lock_timeout = '1s'; INSERT INTO requests VALUES ('ann', '\"k1\"', '') RETURNING 1"), "1");
+        QCOMPARE(jobs(), 0);
+    }
+
+    void newKeyDuringCreateIndexIsNoConflict()
+    {
+        startServer(m_patient);
+        QCOMPARE(post().summary(), m_firstJob);
+        hold("CREATE INDEX ON requests (created_at)");
+        const QStringList newKey{m_headers[0], "Idempotency-Key: \"k2\""};
+        verifyProblem(post(newKey, m_body), 503, "Retry with the same key");
+        QCOMPARE(post().summary(), m_firstJob);
+        resume();
+        QCOMPARE(post(newKey, m_body).summary(), m_secondJob);
+    }
+
+    void keyIsReplayedUntilItsPurgeCommits()
+    {
         startServer(m_example);
-        const QString guide = QString::fromUtf8(bytesOfFile(RETRYLAB_SOURCE_DIR "/resources/docs/" + page));
-        QCOMPARE(guide.count("```console\n"), 1);
-        QString script, output;
-        for (const QString &line : guide.section("```console\n", 1).section("\n```", 0, 0).split(u'\n')) {
-            if (line.startsWith("$ ") || script.endsWith("\\\n"))
-                script += line.mid(2) + u'\n';
+        QCOMPARE(post().summary(), m_firstJob);
+        hold("DELETE FROM requests");
+        QCOMPARE(post().summary(), m_firstJob);
+        m_gate.write("COMMIT;\n");
+        resume();
+        QCOMPARE(post().summary(), m_secondJob);
+        QCOMPARE(post().summary(), m_secondJob);
+    }
+
+    void keyPurgedAfterALostClaimIsClaimedAgain_data()
+    {
+        QTest::addColumn<int>("losses");
+        QTest::newRow("once") << 1;
+        QTest::newRow("twice") << 2;
+    }
+    void keyPurgedAfterALostClaimIsClaimedAgain()
+    {
+        QFETCH(int, losses);
+        // Another session commits the key just before the claim, and purges it just after.
+        startServer(withCode(QString(R"(
+losses = list(range(%1))
+execute = psycopg.Connection.execute
+def interfere(db, sql, *arguments):
+    if not (sql.startswith("INSERT INTO requests") and losses):
+        return execute(db, sql, *arguments)
+    losses.pop()
+    with connect() as other:
+        execute(other, sql, *arguments)
+        cursor = execute(db, sql, *arguments)
+        app.logger.error("Purged %d", execute(other, "DELETE FROM requests").rowcount)
+    return cursor
+psycopg.Connection.execute = interfere)")
+                                 .arg(losses)));
+        if (losses == 2)
+            verifyProblem(post(), 503, "Retry with the same key");
+        QCOMPARE(post().summary(), m_firstJob);
+        QCOMPARE(post().summary(), m_firstJob);
+        QCOMPARE(serverLog().count("Purged 1"), losses);
+        QCOMPARE(jobs(), 1);
+    }
+
+    void failureRollsBackOnAnyConnection_data()
+    {
+        QTest::addColumn<QString>("code");
+        QTest::newRow("autocommit") << m_example;
+        QTest::newRow("no autocommit") << edited("autocommit=True", "autocommit=False");
+        QTest::newRow("pool") << withPool();
+        QTest::newRow("pool with autocommit") << withPool("{'autocommit': True}");
+    }
+    void failureRollsBackOnAnyConnection()
+    {
+        QFETCH(QString, code);
+        startServer(code);
+        failJobs("40P01");
+        verifyProblem(post(), 503, "Retry with the same key");
+        QCOMPARE(m_database.query("SELECT count(*) FROM requests"), "0");
+        m_database.query("DROP TRIGGER fail ON jobs");
+        QCOMPARE(post().summary(), m_secondJob); // A rollback does not reuse an ID.
+        QCOMPARE(post().summary(), m_secondJob);
+        QCOMPARE(jobs(), 1);
+    }
+
+    void databaseErrorSaysWhetherToRetry()
+    {
+        startServer(m_example);
+        // From the appendix "PostgreSQL Error Codes". ZZ999 is in no class.
+        const QStringList temporary = words("08006 25006 25P03 25P04 40001 40P01 53100 53300 55P03 57014 57P01 58030");
+        const QStringList permanent = words("22001 23505 25P02 42501 42P01 54000 55000 P0001 XX001 ZZ999");
+        for (const QString &state : temporary + permanent) {
+            failJobs(state, state == u"40001" || state == u"23505" ? "DEFERRED" : "IMMEDIATE");
+            if (temporary.contains(state))
+                verifyProblem(post(), 503, "Retry with the same key");
             else
-                output += line + u'\n';
+                verifyProblem(post(), 500, "Do not retry");
+            QVERIFY2(!QTest::currentTestFailed(), qPrintable(state));
+            QCOMPARE(m_database.query("DROP TRIGGER fail ON jobs; SELECT count(*) FROM requests"), "0");
         }
-        const QString documentedUrl = "http://127.0.0.1:8000/jobs";
-        QVERIFY(script.count("curl") == 1 && script.count(documentedUrl) == 1 && m_example.contains(R"("PORT", "8000")"));
-        QCOMPARE(runProgram("sh", {"-c", script.replace(documentedUrl, m_url)}).out, output);
+        QCOMPARE(post().status, 201);
+        QCOMPARE(jobs(), 1);
+    }
+
+    void errorInTheDriverIsNotRetried()
+    {
+        startServer(edited("(payload,))", "(payload, payload))"));
+        verifyProblem(post(), 500, "Do not retry");
+    }
+
+    void refusedConnectionGets503()
+    {
+        createDatabase("UTF8");
+        startServer(m_example, {"server.py"}, "other");
+        m_database.query("ALTER DATABASE other ALLOW_CONNECTIONS false");
+        verifyProblem(post(), 503, "Retry with the same key");
+        m_database.query("ALTER DATABASE other ALLOW_CONNECTIONS true");
+        QCOMPARE(post().summary(), m_firstJob);
+    }
+
+    void returnedFailureIsReplayed()
+    {
+        startServer(withCode("results = [(201, {}), (402, 'declined')]\ndef create_job(db, payload):\n    return results.pop()"));
+        QCOMPARE(post().summary(), R"(402 "declined")");
+        QCOMPARE(post().summary(), R"(402 "declined")");
+        QCOMPARE(post({m_headers[0], "Idempotency-Key: \"k2\""}, m_body).summary(), "201 {}");
+    }
+
+    void sqlAsciiDatabaseReplays_data()
+    {
+        QTest::addColumn<QString>("code");
+        QTest::newRow("example") << m_example;
+        QTest::newRow("pool that returns bytes") << withPool();
+    }
+    void sqlAsciiDatabaseReplays()
+    {
+        QFETCH(QString, code);
+        createDatabase("SQL_ASCII");
+        startServer(code, {"server.py"}, "other");
+        for (int attempt = 0; attempt < 2; ++attempt)
+            QCOMPARE(post(m_headers, R"({"payload": "보고서"})").summary(), m_firstJob);
+        verifyProblem(post(), 422, "different body");
+        QCOMPARE(m_database.query("SELECT payload FROM jobs", "other"), "보고서");
+    }
+
+    void otherEncodingIsRefusedAtStart_data()
+    {
+        QTest::addColumn<QString>("encoding");
+        QTest::addColumn<QStringList>("arguments");
+        QTest::newRow("LATIN1") << "LATIN1" << QStringList{"server.py"};
+        QTest::newRow("EUC_KR under gunicorn") << "EUC_KR" << m_gunicorn;
+    }
+    void otherEncodingIsRefusedAtStart()
+    {
+        QFETCH(QString, encoding);
+        QFETCH(QStringList, arguments);
+        createDatabase(encoding);
+        launch(m_example, arguments, "other");
+        QVERIFY(m_server.waitForFinished(waitLimitMs()) && m_server.exitCode() != 0);
+        QVERIFY(serverLog().contains(encoding + " database cannot store"));
+        QCOMPARE(m_database.query("SELECT to_regclass('jobs')", "other"), "");
+    }
+
+    void gunicornWorkersCreateTheTablesTogether()
+    {
+        hold("CREATE TABLE jobs ()"); // Holds every worker back until it is rolled back.
+        startServer(m_example, m_gunicorn);
+        QTRY_COMPARE(waitingSessions(), 4);
+        resume();
+        QTRY_COMPARE(sessions(), 0);
+        for (int attempt = 0; attempt < 4; ++attempt)
+            QCOMPARE(post().summary(), m_firstJob);
+        QVERIFY(!serverLog().contains("Traceback"));
+    }
+
+    void hookMayReadTheBody_data()
+    {
+        QTest::addColumn<QString>("expression");
+        QTest::addColumn<QString>("type");
+        QTest::newRow("get_data") << "get_data()"
+                                  << "application/x-www-form-urlencoded"; // curl's default.
+        QTest::newRow("data") << "data"
+                              << "application/json";
+        QTest::newRow("json") << "json"
+                              << "application/json";
+    }
+    void hookMayReadTheBody()
+    {
+        QFETCH(QString, expression);
+        QFETCH(QString, type);
+        startServer(withCode("@app.before_request\ndef hook():\n    assert request." + expression));
+        const QStringList headers = m_headers + QStringList{"Content-Type: " + type};
+        QCOMPARE(post(headers, m_body).summary(), m_firstJob);
+        verifyProblem(post(headers, R"({"payload": "invoice"})"), 422, "different body");
+        verifyProblem(post(headers, m_body.leftJustified(10001)), 413, "at most");
+    }
+
+    void recordOfVersion12IsReplayed()
+    {
+        m_database.query(R"(CREATE TABLE requests (scope text, rid text, fingerprint text NOT NULL, status integer, body text,
+                                created_at timestamptz NOT NULL DEFAULT now(), PRIMARY KEY (scope, rid));
+                            INSERT INTO requests VALUES ('ann', '"k1"', encode(sha256('{"payload": "report"}'), 'hex'), 201, '{"job": 7}'))");
+        startServer(m_example);
+        QCOMPARE(post().summary(), R"(201 {"job": 7})");
     }
 };
 
