@@ -55,7 +55,7 @@ function(retrylab_tests program folder)
     add_dependencies(${program} ${program}-mocs retrylab-worker retrylab retrylab-window)
     set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${sources}) # A new tag must register its part.
     foreach(name file IN ZIP_LISTS names sources)
-        if(name STREQUAL tst_httpserver) # The quick tests must not need PostgreSQL.
+        if(name MATCHES "^tst_http(server|guide)$") # The quick tests must not need PostgreSQL.
             retrylab_register(${name} postgresql quick ${program} ${name})
             continue()
         endif()

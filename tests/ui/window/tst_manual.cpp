@@ -147,7 +147,7 @@ private Q_SLOTS:
             const QStringList info = block.section(u'\n', 0, 0).split(u' ');
             if (info[0] == u"diff") {
                 applyDiff(info.value(1), block.section(u'\n', 1));
-            } else if (info[0] == u"console" && !block.contains(" curl ")) { // tst_httpserver runs those with curl.
+            } else if (info[0] == u"console" && !path.endsWith("http-and-postgresql.md")) { // tst_httpguide runs that page.
                 compareTranscript(block.section(u'\n', 1), language);
                 ++commands;
             } else if (info.size() == 2) {

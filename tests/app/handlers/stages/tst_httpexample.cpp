@@ -1,6 +1,9 @@
+#include "app/handlers/stages/httpguide.h"
 #include "support/classfolder.h"
+#include "support/files/atomicwrite.h"
 #include "support/terminal.h"
 #include "support/testprogram.h"
+#include "support/tools.h"
 
 #include <QDir>
 #include <QRegularExpression>
@@ -8,7 +11,7 @@
 
 using namespace retrylab;
 
-/// What can be checked about the HTTP example without PostgreSQL. tst_httpserver runs it.
+/// What can be checked about the HTTP example without PostgreSQL. tst_httpserver runs it, and tst_httpguide its guide.
 class TestHttpExample : public QObject
 {
     Q_OBJECT
@@ -47,7 +50,7 @@ private Q_SLOTS:
         for (const char *page : {"docs/http-and-postgresql.md", "docs/ko/http-and-postgresql.md"}) {
             const QString guide = resource(page);
             int quotes = 0;
-            for (const auto &match : row.globalMatch(guide.section("## 2.", 1).section("## 3.", 0, 0))) {
+            for (const auto &match : row.globalMatch(guide.section("## 6.", 1).section("### ", 0, 0))) {
                 QVERIFY2(sqlite.contains(match.captured(1)) && example.contains(match.captured(2)), qPrintable(match.captured()));
                 quotes += int(match.hasCaptured(1)) + int(match.hasCaptured(2));
             }
@@ -55,6 +58,47 @@ private Q_SLOTS:
             QCOMPARE(guide.count("```python\n"), 1);
             QVERIFY(example.contains(guide.section("```python\n", 1).section("```", 0, 0).simplified()));
         }
+    }
+
+    void koreanGuideHasTheSameBlocks() { QVERIFY(!httpGuideBlocks().isEmpty() && httpGuideBlocks("ko") == httpGuideBlocks()); }
+
+    void guideStatesTheRealLimitsAndStatuses()
+    {
+        const QString example = resource("program-template/server.py"), guide = resource("docs/http-and-postgresql.md");
+        for (const auto &[limit, seconds] :
+             {std::pair{"lock_timeout", "1"}, {"statement_timeout", "5"}, {"idle_in_transaction_session_timeout", "5"}}) {
+            QVERIFY2(example.contains(QString("SET LOCAL %1 = '%2s'").arg(limit, seconds)), limit);
+            QVERIFY2(guide.contains(QString("| `%1`, %2 s |").arg(limit, seconds)), limit);
+        }
+        for (const QString &status : words("201 400 409 413 422 500 503"))
+            QVERIFY2(guide.contains(QRegularExpression("\n\\| [\\d, ]*" + status)), qPrintable(status));
+    }
+
+    void clientRetries_data()
+    {
+        QTest::addColumn<QStringList>("deadlineAndReplies");
+        QTest::addColumn<QString>("attemptsAndResult");
+        QTest::newRow("backoff") << words("30 drop cut 429 502 504 201") << "0 0.1 0.3 0.7 1.5 3.1 -> 201";
+        QTest::newRow("Retry-After") << words("30 409=1 503=7 201") << "0 1.1 8.3 -> 201";
+        QTest::newRow("a date") << QStringList{"30", "503=Thu, 01 Jan 1970 00:00:09 GMT", "201"} << "0 9.1 -> 201";
+        QTest::newRow("invalid Retry-After") << words("30 503=soon 503=-5 201") << "0 0.1 0.3 -> 201";
+        QTest::newRow("deadline") << words("20 503") << "0 0.1 0.3 0.7 1.5 3.1 6.3 11.3 16.3 -> gave up at 16.3";
+        QTest::newRow("Retry-After beyond the deadline") << words("30 503=60 201") << "0 -> gave up at 0";
+        for (const char *status : {"400", "402", "422", "500"})
+            QTest::newRow(status) << QStringList{"30", status, "201"} << QString("0 -> ") + status;
+    }
+    void clientRetries()
+    {
+        QFETCH(QStringList, deadlineAndReplies);
+        QFETCH(QString, attemptsAndResult);
+        const QTemporaryDir folder;
+        for (const GuideBlock &block : httpGuideBlocks())
+            QVERIFY(block.file != u"retry.py" || writeWhole(folder.filePath(block.file), block.text.toUtf8()));
+        const QString driver = RETRYLAB_SOURCE_DIR "/tests/app/handlers/stages/scriptedreplies.py";
+        // -S leaves only the standard library.
+        const Ended ended = runProgram(testPython(), QStringList{"-I", "-S", driver, folder.path()} + deadlineAndReplies);
+        QVERIFY2(ended.code == 0, qPrintable(ended.err));
+        QCOMPARE(ended.out, attemptsAndResult + "\n1\n"); // Every attempt had the same key and body.
     }
 };
 
