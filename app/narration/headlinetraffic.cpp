@@ -104,7 +104,10 @@ Headline headlineOfRunningTraffic(const Moment &now, const TrafficScore &score)
         return {Headline::Kind::Traffic, HeadlineText::tr("Requests so far: %1.").arg(exceptionsText(score)),
                 HeadlineText::tr("The traffic is still running.")};
     }
-    const QString text = score.kills == 0 ? HeadlineText::tr("No kill so far, and nothing duplicated or lost.")
+    const QString faultless = now.experiment().fault.cutsPower() && !score.hasLostPower
+                                  ? HeadlineText::tr("No power cut so far, and nothing duplicated or lost.")
+                                  : HeadlineText::tr("No kill so far, and nothing duplicated or lost.");
+    const QString text = score.kills == 0 ? faultless
                          : score.kills == 1
                              ? HeadlineText::tr("1 kill so far, and nothing duplicated or lost.")
                              : HeadlineText::tr("%L1 kills so far, and nothing duplicated or lost.").arg(score.kills);

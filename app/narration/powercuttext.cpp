@@ -75,14 +75,14 @@ QString cutOutcomeLabel(const CutOutcome &outcome, bool isQueue)
     if (judgement.verdict == Verdict::Nothing) // Its client gave up, whatever the disk holds.
         return verdict;
     if (!isBad(judgement.verdict)) { // Two facts, of which neither is known to explain the other.
-        return verdict + QStringLiteral("; ") +
+        return verdict + CutText::tr("; ") +
                (isEmptyAndDurable(outcome) ? CutText::tr("nothing had been committed before the cut")
                                            : cutEffectClause(outcome.effect));
     }
     const bool isDamage = outcome.effect == CutEffect::Corrupt ||
                           (judgement.verdict == Verdict::Half && outcome.effect == CutEffect::PartlyWritten);
     if (!isDamage && outcome.causes.isEmpty())
-        return losesRows(outcome.effect) ? verdict : verdict + QStringLiteral("; ") + cutEffectClause(CutEffect::Durable);
+        return losesRows(outcome.effect) ? verdict : verdict + CutText::tr("; ") + cutEffectClause(CutEffect::Durable);
     if (isDamage || (losesRows(outcome.effect) && std::ranges::all_of(outcome.causes, isLossInCut, &CauseCount::kind)))
         return because(cutEffectClause(outcome.effect));
     return because(causeList(outcome.causes, isQueue));

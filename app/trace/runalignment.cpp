@@ -28,6 +28,13 @@ std::optional<Counts> rowsOf(const Event &event)
     return event.changes && event.kind != EventKind::StepDone ? std::optional(event.changes->rows.counts) : std::nullopt;
 }
 
+/// How far a COMMIT was synced. Empty for any other event.
+QString syncStateOf(const Event &event, const Experiment &run)
+{
+    const bool isCommit = event.kind == EventKind::StepDone && stepsOf(event, run).value(event.step, Step::Reply) == Step::Commit;
+    return isCommit ? syncResult(event.facts->ops) : QString();
+}
+
 /// True if the same process did the same thing with the same result.
 bool isSame(const Event &a, const Experiment &runA, const Event &b, const Experiment &runB)
 {
@@ -48,6 +55,9 @@ bool isSame(const Event &a, const Experiment &runA, const Event &b, const Experi
     const auto called = [](const Event &e) {
         return std::tuple(e.callAnswer->id, e.callAnswer->known, e.callAnswer->error, e.callAnswer->mayBeDone);
     };
+    const auto plansCut = [](const Experiment &run) { return run.fault.cutsPower() && run.fault.place; };
+    if (plansCut(runA) && plansCut(runB) && syncStateOf(a, runA) != syncStateOf(b, runB))
+        return false;
     return who(a) == who(b) && where(a, runA) == where(b, runB) && *a.request == *b.request && did(a) == did(b) &&
            said(a) == said(b) && called(a) == called(b) && rowsOf(a) == rowsOf(b);
 }

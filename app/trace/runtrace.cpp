@@ -31,7 +31,13 @@ QString TraceLane::shortTitle() const
         return title.section(u' ', 0, 0);
     QString number = title;
     number.removeIf([](QChar character) { return !character.isDigit(); });
-    return (owner == otherClients ? QStringLiteral("+") : title.left(1).toUpper()) + number;
+    if (owner == otherClients)
+        return u'+' + number;
+    if (title.isEmpty() || title.front().script() == QChar::Script_Latin)
+        return title.left(1).toUpper() + number;
+    // A Korean syllable is no abbreviation.
+    const QChar initial = kind == Kind::Client ? u'C' : u'W';
+    return (kind == Kind::Relay ? u'R' : initial) + number;
 }
 
 QString TraceRow::summary() const

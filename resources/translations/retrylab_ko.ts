@@ -4840,6 +4840,10 @@ email</source>
         <source>This cut has a worse outcome than the one shown.</source>
         <translation>이 차단에는 지금 보는 것보다 나쁜 결과도 있습니다.</translation>
     </message>
+    <message>
+        <source>No power cut so far, and nothing duplicated or lost.</source>
+        <translation>아직 전원 차단이 없고, 중복이나 유실도 없습니다.</translation>
+    </message>
 </context>
 <context>
     <name>InterventionText</name>
@@ -7125,6 +7129,10 @@ email</source>
     <message>
         <source>Simulated power cut, %1: %2.</source>
         <translation>전원 차단 시뮬레이션(%1): %2.</translation>
+    </message>
+    <message>
+        <source>; </source>
+        <translation>. </translation>
     </message>
 </context>
 <context>
@@ -10727,14 +10735,6 @@ email</source>
         <translation>언제 재시도해도 안전할까요?</translation>
     </message>
     <message>
-        <source>Run A: %1</source>
-        <translation>실행 A: %1</translation>
-    </message>
-    <message>
-        <source>The question is about run B</source>
-        <translation>실행 B에 대한 질문입니다</translation>
-    </message>
-    <message>
         <source>Redelivery: only if there is no ack</source>
         <translation>재전달: ack가 없을 때만</translation>
     </message>
@@ -10745,6 +10745,18 @@ email</source>
     <message>
         <source>A commit in %1 mode at %2</source>
         <translation>%1 모드, %2 수준의 커밋</translation>
+    </message>
+    <message>
+        <source>Run B: %1</source>
+        <translation>실행 B: %1</translation>
+    </message>
+    <message>
+        <source>The question is about this run (B)</source>
+        <translation>이 실행(B)에 대한 질문입니다</translation>
+    </message>
+    <message>
+        <source>To be compared with run A: %1</source>
+        <translation>비교할 실행 A: %1</translation>
     </message>
 </context>
 <context>
@@ -13701,7 +13713,7 @@ email</source>
     </message>
     <message>
         <source>A commit that was not durable</source>
-        <translation>지속성이 없었던 커밋</translation>
+        <translation>디스크에 남지 않은 커밋</translation>
     </message>
     <message>
         <source>An older write arrived late</source>
@@ -17281,7 +17293,7 @@ any level</source>
     </message>
     <message>
         <source>Try traffic without the fix</source>
-        <translation>고치기 전 설계로 트래픽 실행</translation>
+        <translation>결함 있는 설계로 트래픽 실행</translation>
     </message>
     <message>
         <source>Run live traffic with the faulty design “%1”</source>
@@ -19341,10 +19353,6 @@ any level</source>
         <translation>내보낸 파일에 나오는 모습입니다.</translation>
     </message>
     <message>
-        <source>The slide as it is exported. A presentation plays its run.</source>
-        <translation>내보낸 파일에 나오는 모습입니다. 발표할 때는 실행이 차례로 진행됩니다.</translation>
-    </message>
-    <message>
         <source>Side of the slide</source>
         <translation>슬라이드의 면</translation>
     </message>
@@ -19376,6 +19384,10 @@ any level</source>
         <source>Answer</source>
         <comment>side of a slide</comment>
         <translation>정답</translation>
+    </message>
+    <message>
+        <source>The slide as it is exported. In a presentation, each Page Down plays its run to the next key moment.</source>
+        <translation>내보낸 파일에 나오는 모습입니다. 발표할 때는 Page Down을 누를 때마다 다음 주요 시점까지 실행됩니다.</translation>
     </message>
 </context>
 <context>

@@ -33,7 +33,7 @@ async function checkRowsAfterCrash(page, step, [jobs, records]) {
 async function checkWrongPrediction(page) {
     await page.run('shown.said.clear(); choose(4)');
     await advanceTo(page, '.answer');
-    assert.deepStrictEqual(await textsOf(page, '.answer kbd'), ['1', '2', '3', '4']);
+    assert.deepStrictEqual(await textsOf(page, '.answer kbd'), ['1', '2', '3', '4', '5']);
     await page.press('4');
     await advanceTo(page, '.marked');
     assert.match((await textsOf(page, '.wrong')).join(), /^✕ \(1, 1\)/);

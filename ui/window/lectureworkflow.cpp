@@ -118,7 +118,7 @@ void LectureWorkflow::addShownRun()
     const PageView *page = m_router.pages().current();
     if (const std::optional<SavedRun> slide = page ? page->asSlide() : std::nullopt) {
         m_document.insert(m_document.count(), {*slide});
-        m_messages.hint(tr("Added as slide %1. Edit it on the Lecture page.").arg(m_document.count()));
+        Q_EMIT statusWanted(tr("Added as slide %1. Edit it on the Lecture page.").arg(m_document.count()));
     } else if (!m_router.isLabShown()) {
         m_messages.hint(tr("Finish a run in the Lab, and add it from there."));
     } else if (m_router.lab().subject() == PageSubject::Grid) {

@@ -40,6 +40,8 @@ public:
 Q_SIGNALS:
     /// Asks the window to enter or leave its projector mode.
     void projectorWanted(bool isOn);
+    /// For the status bar, which unlike the message bar does not move the page's controls.
+    void statusWanted(const QString &text);
 
 private:
     enum class Presented { Nothing, Lecture, SavedRuns };

@@ -37,6 +37,7 @@
 #include "window/wakelock.h"
 #include "window/windowzoom.h"
 #include "window/workkeeper.h"
+#include "widgets/screenreader.h"
 
 #include <QAction>
 #include <QBoxLayout>
@@ -100,6 +101,11 @@ MainWindow::MainWindow(const QString &workerProgram, QWidget *parent)
     m_lectureMenu = new LectureMenu(this, *m_runFiles, workerProgram);
     m_keeper = std::make_unique<WorkKeeper>(this, m_router, m_runFiles->lecture(), *m_messages);
     m_workflow = std::make_unique<LectureWorkflow>(m_router, *m_runFiles, *m_lectureMenu, *m_messages, workerProgram);
+    connect(m_workflow.get(), &LectureWorkflow::statusWanted, this, [this](const QString &text) {
+        constexpr int durationMs = 8000;
+        statusBar()->showMessage(text, durationMs);
+        announce(*this, text);
+    });
     connectRunFiles();
     connectKeeper();
     m_router.addTabs();

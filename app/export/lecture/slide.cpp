@@ -212,6 +212,8 @@ Slide printedSlideOf(const SavedRun &run)
     for (const Event &event : run.recording.events)
         timeline.append(event);
     slide.conclusion = headlineOf(timeline.latest()).whole();
+    if (run.comparedRun)
+        slide.conclusion = SlideText::tr("Run B: %1").arg(slide.conclusion);
     return slide;
 }
 
@@ -224,8 +226,8 @@ QStringList stepSettings(const SavedRun &run)
                                               : SlideText::tr("Automatic retry: only if no reply arrives"));
     lines += interventionsIn(run.recording);
     if (const auto &other = run.comparedRun) {
-        lines.prepend(SlideText::tr("The question is about run B"));
-        lines << SlideText::tr("Run A: %1").arg(nameOf(*other));
+        lines.prepend(SlideText::tr("The question is about this run (B)"));
+        lines << SlideText::tr("To be compared with run A: %1").arg(nameOf(*other) + durabilitySuffix(*other));
     }
     return lines;
 }

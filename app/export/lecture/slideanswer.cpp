@@ -107,8 +107,11 @@ SlideAnswer slideAnswerOf(const SavedRun &run)
     SlideAnswer answer{slide.answerTitle, slide.fullConclusion(), {}, timeline.events().size(), end, {}};
     if (answer.title.isEmpty())
         answer.title = generatedTitle(run, slide, end, headline);
-    if (answer.explanation.isEmpty())
+    if (answer.explanation.isEmpty()) {
         answer.explanation = answer.title.endsWith(headline.text) ? headline.detail : headline.whole();
+        if (run.comparedRun && !slide.answerTitle.isEmpty()) // A generated title already names the run.
+            answer.explanation = SlideAnswerText::tr("Run B: %1").arg(answer.explanation);
+    }
     if (slide.prediction) {
         const QStringList options = choicesOf(*slide.prediction);
         const QString result = resultText(*slide.prediction, end);

@@ -112,6 +112,12 @@ private Q_SLOTS:
         cut.fault.kind = Fault::Kind::PowerCut;
         QTest::newRow("a power cut") << early << cut
                                      << "killed before INSERT requests / simulated power cut before INSERT requests";
+        Experiment full = killed(u"one-commit", "after-reply");
+        full.fault.kind = Fault::Kind::PowerCut;
+        Experiment extra = full;
+        extra.file.synchronous = Synchronous::Extra;
+        QTest::newRow("another level") << full << extra
+                                       << "COMMIT, last fsync missing → 1 job, 1 record / COMMIT, synced → 1 job, 1 record";
         Experiment other = early;
         other.request.payload = "other";
         QTest::newRow("another request") << early << other << "request-7 “report” / request-7 “other”";

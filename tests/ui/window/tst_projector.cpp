@@ -384,8 +384,9 @@ private Q_SLOTS:
         QVERIFY(isShown("tools"));
         m_window->showPage(MainWindow::Page::Lab);
         click<QToolButton>("exitLecture");
-        QVERIFY(isShown("tools") && isShown("designs"));
-        QVERIFY(isShown("why"));
+        QVERIFY(isShown("tools") && isShown("slides"));
+        m_window->showPage(MainWindow::Page::Lab);
+        QVERIFY(isShown("designs") && isShown("why"));
         key(Qt::Key_C);
         QVERIFY(!isShown("code"));
     }

@@ -45,6 +45,10 @@ QList<Start> pageStarts(const QTabBar &tabs)
             app.showPage(page);
             QVERIFY(!app.hasResult());
         };
+        if (page == int(MainWindow::Page::Lecture)) { // It runs nothing.
+            starts << Start{"Lecture, empty", empty, true};
+            continue;
+        }
         const auto running = [empty](App &app) {
             empty(app);
             app.run();
@@ -88,6 +92,12 @@ void makeShortLecture(App &app)
     app.run();
     app.finish();
     app.trigger("addToLecture");
+}
+
+void editShortLecture(App &app)
+{
+    makeShortLecture(app);
+    app.showPage(int(MainWindow::Page::Lecture));
 }
 
 void openCodingStage(App &app)
@@ -220,7 +230,7 @@ private Q_SLOTS:
         QList<walk::Start> starts = walk::pageStarts(walker.app().pageTabs());
         starts << walk::Start{"paused for a prediction", walk::pauseForPrediction}
                << walk::Start{"paused inside a request", walk::pauseInsideRequest} << walk::Start{"traffic", walk::startTraffic}
-               << walk::Start{"lecture", walk::makeShortLecture} << walk::Start{"coding stage", walk::openCodingStage}
+               << walk::Start{"lecture", walk::editShortLecture} << walk::Start{"coding stage", walk::openCodingStage}
                << walk::Start{"coding stage, tested", walk::testCodingStage};
         for (qsizetype left = starts.size(); left > 1; --left) // std::shuffle() differs between libraries.
             starts.swapItemsAt(left - 1, walker.random().bounded(int(left)));

@@ -197,7 +197,7 @@ void LabView::offerResults()
 void LabView::offerRunActions()
 {
     const bool hasActions = hasFinishedRun() && !m_playback.isPresenting();
-    m_tools->setCanAdd(hasActions);
+    m_tools->setCanAdd(hasActions || subject() == PageSubject::Grid); // For the grid, a click says what to add instead.
     m_columns.trace->setComparisonOffered(hasActions && !m_playback.timeline().experiment().isTraffic() &&
                                           m_comparisons.previousRun());
 }

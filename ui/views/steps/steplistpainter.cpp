@@ -63,15 +63,17 @@ private:
     void paintBoxes(const StepList::Section &section, int firstStep) const
     {
         QColor outline = m_colors.transaction;
-        outline.setAlphaF(0.45F);
+        outline.setAlphaF(0.7F);
         m_painter.setPen(outline);
         m_painter.setBrush(m_colors.transactionFill);
         const int lastStep = int(section.steps.size()) - 1;
         for (const StepList::Box &box : section.boxes) {
             const QRectF top = m_layout.stepRect(firstStep + std::max(box.first, 0));
             const QRectF steps = top.united(m_layout.stepRect(firstStep + std::min(box.last, lastStep)));
+            const qreal inset = std::max(2.0,
+                                         top.height() / 9); // Two commits must not look like one, even with a kill between them.
             if (box.first >= 0 && box.last <= lastStep)
-                m_painter.drawRoundedRect(steps.adjusted(0, 2, 0, -2), 4, 4);
+                m_painter.drawRoundedRect(steps.adjusted(0, inset, 0, -inset), 2 * inset, 2 * inset);
             else
                 paintOpenBox(steps, box.first<0, box.last> lastStep);
         }

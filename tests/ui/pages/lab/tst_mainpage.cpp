@@ -101,10 +101,9 @@ class TestMainPage : public QObject, WindowTest
         };
         add("left column", find<SetupColumn>());
         add("right column", find<TableColumn>());
-        const auto *lecture = find<QWidget>("runs");
-        const bool sharesColumn = find<QToolButton>("moreSettings")->isChecked() || (lecture && lecture->isVisible());
+        const bool sharesColumn = find<QToolButton>("moreSettings")->isChecked();
         for (const char *name : {"step", "retry", "kill"}) {
-            if (!sharesColumn) // In a narrow window, these panels open below the run controls.
+            if (!sharesColumn) // In a narrow window, this panel opens below the run controls.
                 add(name, find<RunBar>()->buttonFor(find<QAction>(name)));
         }
         for (const char *name : {"scenarios", "addRun", "designs", "clientMode", "failure", "runButton"})

@@ -103,8 +103,9 @@ QString SlideColumn::note() const
         return tr("The trace is too long for one slide. This is page %1 of %2.")
             .arg(m_preview->page() + 1)
             .arg(m_preview->pageCount());
-    return slide->isText() ? tr("The slide as it is exported.")
-                           : tr("The slide as it is exported. A presentation plays its run.");
+    return slide->isText()
+               ? tr("The slide as it is exported.")
+               : tr("The slide as it is exported. In a presentation, each Page Down plays its run to the next key moment.");
 }
 
 void SlideColumn::retranslate()

@@ -17,7 +17,7 @@ namespace {
 
 constexpr int kFormerRowRole = Qt::UserRole;
 
-/// The slide's number in a margin, beside a title of up to three lines.
+/// The slide's number in a margin, beside its whole title: the end of a generated one names the level.
 class SlideRowDelegate : public QStyledItemDelegate
 {
 public:
@@ -27,7 +27,7 @@ public:
     {
         const QRect room = titleRect(option, {0, 0, m_list->viewport()->width(), 0});
         const int height = option.fontMetrics.boundingRect(room, kTitleFlags, index.data().toString()).height();
-        return {0, std::min(height, 3 * option.fontMetrics.lineSpacing()) + 2 * kPadding};
+        return {0, height + 2 * kPadding};
     }
 
     void paint(QPainter *painter, const QStyleOptionViewItem &option, const QModelIndex &index) const override

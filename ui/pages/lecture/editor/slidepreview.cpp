@@ -10,10 +10,10 @@ namespace {
 // Each is longer than the gap between two keys, when one is held and when the user types.
 constexpr int kSelectionPauseMs = 50, kTypingPauseMs = 250;
 
-QImage paintedPage(const SlidePreview::Painting &painting, QSize pixels, const QColor &background)
+QImage paintedPage(const SlidePreview::Painting &painting, QSize pixels)
 {
     QImage image(pixels, QImage::Format_ARGB32_Premultiplied); // With an alpha channel, text has no coloured fringes.
-    image.fill(background);
+    image.fill(Qt::white);
     QPainter painter(&image);
     painter.setRenderHint(QPainter::Antialiasing);
     const qreal scale = qreal(pixels.width()) / SlidePreview::pageSize.width();
@@ -44,7 +44,7 @@ void SlidePreview::layOutPages()
 {
     if (!isVisible())
         return;
-    m_pages = m_side ? m_renderer(*m_side, colorsOf(palette()).dark ? Scheme::Dark : Scheme::Light) : QList<Painting>();
+    m_pages = m_side ? m_renderer(*m_side, Scheme::Light) : QList<Painting>();
     setAccessibleName(tr("Preview of the slide"));
     setPage(std::min(m_page, std::max(0, pageCount() - 1)));
 }
@@ -61,8 +61,7 @@ QImage SlidePreview::fullPicture() const
 {
     if (!m_side)
         return {};
-    return paintedPage(m_renderer(*m_side, Scheme::Light).value(m_page), pageSize * 1.5, Qt::white)
-        .convertToFormat(QImage::Format_RGB32);
+    return paintedPage(m_renderer(*m_side, Scheme::Light).value(m_page), pageSize * 1.5).convertToFormat(QImage::Format_RGB32);
 }
 
 void SlidePreview::paintEvent(QPaintEvent *)
@@ -71,7 +70,7 @@ void SlidePreview::paintEvent(QPaintEvent *)
     area.moveTopLeft({(width() - area.width()) / 2, 1});
     const Colors &colors = colorsOf(palette());
     if (const QSize pixels = area.size() * devicePixelRatioF(); m_image.size() != pixels)
-        m_image = paintedPage(m_pages.value(m_page), pixels, colors.base);
+        m_image = paintedPage(m_pages.value(m_page), pixels);
     QPainter painter(this);
     painter.fillRect(area.adjusted(-1, -1, 1, 1), colors.line);
     painter.drawImage(area, m_image);
@@ -79,7 +78,7 @@ void SlidePreview::paintEvent(QPaintEvent *)
 
 void SlidePreview::changeEvent(QEvent *event)
 {
-    if (event->type() == QEvent::LanguageChange || event->type() == QEvent::PaletteChange)
+    if (event->type() == QEvent::LanguageChange)
         m_delay.start(0);
     QWidget::changeEvent(event);
 }

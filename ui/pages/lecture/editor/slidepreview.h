@@ -37,7 +37,7 @@ public:
     int pageCount() const { return int(m_pages.size()); }
     int page() const { return m_page; }
     void setPage(int page);
-    /// The current page in the light theme, at 1920x1080. Null without a slide.
+    /// The current page at 1920x1080. Null without a slide.
     QImage fullPicture() const;
 
     bool hasHeightForWidth() const override { return true; }
