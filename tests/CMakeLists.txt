@@ -104,6 +104,9 @@ foreach(trouble failingcalls jumpingclock nolocks slowdisk)
     add_dependencies(retrylab-tests retrylab-${trouble})
 endforeach()
 # The same session for longer: ctest -L bench
+if(TEST tst_installed.rest) # Both parts write the build folder's install manifest.
+    set_tests_properties(tst_installed tst_installed.rest PROPERTIES RESOURCE_LOCK install-manifest)
+endif()
 add_test(NAME session-of-1000-runs COMMAND retrylab-tests tst_session)
 set_tests_properties(session-of-1000-runs PROPERTIES LABELS bench ENVIRONMENT RETRYLAB_RUNS=1000)
 

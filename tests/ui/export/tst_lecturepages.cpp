@@ -303,7 +303,7 @@ private Q_SLOTS:
         SavedRun pair = m_own[2], traffic = *std::ranges::find(m_chapter, QString("traffic-duplicates"), &SavedRun::scenario);
         pair.comparedRun = m_own[1].recording;
         traffic.options = SlideOptions{.request = 12};
-        QVERIFY(textOf(lectureWorksheet({pair})).contains("RunA:effectfirst"));
+        QVERIFY(textOf(lectureWorksheet({pair})).contains("runA:effectfirst"));
         for (const QString &text :
              {textOf(lectureSlides({pair, traffic}, Scheme::Light)), textOf(lectureAnswerKey({pair, traffic}))})
             QVERIFY2(text.contains("Firstdifference") && text.contains("order-13"), qPrintable(text));

@@ -149,6 +149,7 @@ private Q_SLOTS:
         chooseNext(m_folder->filePath("plain"), false);
         key(Qt::Key_S, Qt::ControlModifier);
         QTRY_VERIFY(!lecture().isChanged());
+        showLecturePage();
         trigger("closeLecture");
         m_window->openGiven(m_folder->filePath("plain.retrylab"));
         QTRY_COMPARE(lecture().count(), 1);

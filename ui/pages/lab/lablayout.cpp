@@ -65,7 +65,10 @@ LabLayout::LabLayout(QWidget &page, const Columns &columns, const ExperimentMode
 {
     makePageLayout(*m_presentedHeader);
     makeColumnLayout(*m_sidebar)->addWidget(columns.drawer);
-    makeColumnLayout(*m_content)->addWidget(columns.trace, 1);
+    makeColumnLayout(*m_bars);
+    m_bars->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Maximum); // A bar must not widen its column.
+    makeColumnLayout(*m_content)->addWidget(m_bars);
+    boxOf(m_content).addWidget(columns.trace, 1);
     auto *middle = new QBoxLayout(QBoxLayout::LeftToRight, m_middle);
     middle->setContentsMargins({});
     middle->setSpacing(0);
@@ -81,8 +84,6 @@ LabLayout::LabLayout(QWidget &page, const Columns &columns, const ExperimentMode
     QVBoxLayout *rows = makeColumnLayout(page);
     rows->setSpacing(0);
     rows->addWidget(m_presentedHeader);
-    makeColumnLayout(*m_bars)->setSpacing(0);
-    rows->addWidget(m_bars);
     auto *body = new QHBoxLayout;
     rows->addLayout(body, 1);
     body->addWidget(columns.setup);

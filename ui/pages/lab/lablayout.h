@@ -67,7 +67,7 @@ public:
     /// Created on first use.
     CaptionBar &caption();
     bool hasCaption() const { return m_caption; }
-    /// Adds a strip above the columns, which a presentation hides.
+    /// Adds a strip above the trace, which a presentation hides.
     void addBar(QWidget *bar);
     void addTextSlide(QWidget *slide);
     /// Adds a widget that replaces all the panels for as long as it is not hidden.

@@ -6,11 +6,11 @@
 
 namespace retrylab {
 
-/// A tinted strip across the top of the Lab, which says where the run on the page comes from.
+/// A tinted strip above the Lab's trace, which says where the run on the page comes from.
 class LabBar : public QWidget
 {
 protected:
-    LabBar() : m_row(new QHBoxLayout(this)) { m_row->setContentsMargins(kPageMargin, 3, kPageMargin, 4); }
+    LabBar() : m_row(new QHBoxLayout(this)) { m_row->setContentsMargins(kPageSpacing, 3, kPageSpacing, 4); }
 
     QHBoxLayout &row() const { return *m_row; }
     void paintEvent(QPaintEvent *) override

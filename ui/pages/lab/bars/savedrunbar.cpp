@@ -3,27 +3,23 @@
 #include "export/lecture/settingstext.h"
 #include "export/lecture/slide.h"
 #include "widgets/plaincombo.h"
-#include "widgets/textwidgets.h"
 
 #include <QEvent>
 #include <QMenu>
+#include <QToolButton>
 
 using namespace Qt::StringLiterals;
 
 namespace retrylab {
 
-SavedRunBar::SavedRunBar()
-    : m_title(new SectionTitle), m_list(new PlainCombo), m_compare(new QToolButton), m_edit(new QToolButton),
-      m_close(new QToolButton)
+SavedRunBar::SavedRunBar() : m_list(new PlainCombo), m_compare(new QToolButton), m_edit(new QToolButton), m_close(new QToolButton)
 {
     m_list->setObjectName(u"savedRuns"_s);
-    m_title->setBuddy(m_list);
     m_compare->setObjectName(u"compareSavedRuns"_s);
     m_compare->setMenu(new QMenu(this));
     m_compare->setPopupMode(QToolButton::InstantPopup);
     m_edit->setObjectName(u"editAsLecture"_s);
     m_close->setObjectName(u"closeRuns"_s);
-    row().addWidget(m_title);
     row().addWidget(m_list, 1);
     for (QToolButton *button : {m_compare, m_edit, m_close}) {
         button->setFocusPolicy(Qt::TabFocus); // After a click, Space must not repeat it.
@@ -91,8 +87,7 @@ void SavedRunBar::retranslate()
     }
     m_list->setCurrentIndex(current);
     m_list->setOther(tr("Choose one to view it"));
-    m_title->setText(m_runs.size() == 1 ? tr("Saved run") : tr("Saved runs"));
-    m_list->setAccessibleName(m_title->text());
+    m_list->setAccessibleName(m_runs.size() == 1 ? tr("Saved run") : tr("Saved runs"));
     m_list->setToolTip(tr("Choose one to view it"));
     m_compare->setText(tr("Side by side"));
     m_compare->setToolTip(tr("Compare this run with another one of the file, and find the first difference"));

@@ -3,7 +3,6 @@
 #include "export/runfile/runfile.h"
 #include "pages/lab/bars/labbar.h"
 
-class QLabel;
 class QToolButton;
 
 namespace retrylab {
@@ -40,7 +39,6 @@ private:
     void retranslate();
 
     QList<SavedRun> m_runs;
-    QLabel *m_title;
     PlainCombo *m_list;
     QToolButton *m_compare, *m_edit, *m_close;
 };
