@@ -20,10 +20,16 @@ SavedRunBar::SavedRunBar() : m_list(new PlainCombo), m_compare(new QToolButton),
     m_compare->setPopupMode(QToolButton::InstantPopup);
     m_edit->setObjectName(u"editAsLecture"_s);
     m_close->setObjectName(u"closeRuns"_s);
-    row().addWidget(m_list, 1);
+    auto *lines = new QVBoxLayout;
+    auto *buttons = new QHBoxLayout;
+    row().addLayout(lines);
+    lines->setSpacing(3);
+    lines->addWidget(m_list); // A run's name needs the whole width.
+    lines->addLayout(buttons);
+    buttons->addStretch(1);
     for (QToolButton *button : {m_compare, m_edit, m_close}) {
         button->setFocusPolicy(Qt::TabFocus); // After a click, Space must not repeat it.
-        row().addWidget(button);
+        buttons->addWidget(button);
     }
     connect(m_list, &QComboBox::activated, this, &SavedRunBar::pick);
     connect(m_compare->menu(), &QMenu::aboutToShow, this, &SavedRunBar::fillMenu);
