@@ -194,6 +194,7 @@ class TestStoredFormats : public QObject
         QVERIFY(record.rules == (QList{Status::Passed, Status::Failed, Status::Passed, Status::Passed}));
         QCOMPARE(record.warningCounts, (QList{0, 0, 0, 1}));
         QCOMPARE(record.testScore(), 0.75);
+        QCOMPARE(record.checkerRevision, 0);
         QCOMPARE(record.note, "Check “rejection” failed: needless call. Warning: no jitter.");
         QCOMPARE(record.sections.size(), 3);
         QCOMPARE(record.sections[1].heading, "△ Warnings");
@@ -251,10 +252,13 @@ private Q_SLOTS:
             handIn["version"] = versions["Hand-in"] + ahead;
             QCOMPARE(bool(HandIn::fromJson(QJsonDocument(handIn).toJson(), "hand-in")), ahead == 0);
         }
-        QVERIFY(GradeStore(handlerAssignment(), m_scratch->path()).changeReview(gradedSubmission(), {{}, {1, "Comment"}}));
-        QDirIterator edits(m_scratch->path(), {"*-edit.json"}, QDir::Files, QDirIterator::Subdirectories);
-        QVERIFY(edits.hasNext());
-        QCOMPARE(released::readObject(edits.next()).value("version").toInt(), versions["Grades"]);
+        const GradeStore store(handlerAssignment(), m_scratch->path());
+        QVERIFY(store.changeReview(gradedSubmission(), {{}, {1, "Comment"}}) && store.writeResult(gradedSubmission(), {}, {}));
+        for (const auto &[name, version] : {std::pair("*-result.json", versions["Grades"]), std::pair("*-edit.json", 2)}) {
+            QDirIterator files(m_scratch->path(), {name}, QDir::Files, QDirIterator::Subdirectories);
+            QVERIFY(files.hasNext());
+            QCOMPARE(released::readObject(files.next()).value("version").toInt(), version);
+        }
     }
 
     void labFiles_data() { addRows("Lab file"); }
@@ -443,6 +447,7 @@ private Q_SLOTS:
         QFETCH(QString, path);
         if (path.endsWith("-1.2"))
             return compareClientGrades(path);
+        QFETCH(int, version);
         using Status = CheckResult::Status;
         const GradeStore store(handlerAssignment(), path);
         QVERIFY(store.readReview(gradedSubmission()) == (Review{{2.5, "잘했어요. Use one COMMIT."}}));
@@ -459,6 +464,7 @@ private Q_SLOTS:
         QCOMPARE(record.sections[0].text, "Two jobs remain.");
         QCOMPARE(record.code, "print(\"NEW 1\")\n");
         QCOMPARE(record.failureLines, QList{1});
+        QCOMPARE(record.checkerRevision, version < 3 ? 0 : 1);
     }
 
     void studentsCode_data() { addRows("Student's code"); }

@@ -9,6 +9,7 @@
 #include <QFileInfo>
 
 #include <algorithm>
+#include <numeric>
 
 namespace retrylab {
 
@@ -54,15 +55,24 @@ QList<GradeRecord> ClassGrades::records() const
     return all;
 }
 
+qsizetype ClassGrades::outdatedResults() const
+{
+    return std::ranges::count_if(rows,
+                                 [](const Row &row) { return row.result && row.result->checkerRevision < kCheckerRevision; });
+}
+
+QList<qsizetype> ClassGrades::allRows() const
+{
+    QList<qsizetype> all(rows.size());
+    std::iota(all.begin(), all.end(), 0);
+    return all;
+}
+
 QList<qsizetype> ClassGrades::rowsToGrade(const GradingSettings &wanted) const
 {
-    QList<qsizetype> all, open;
-    for (qsizetype index = 0; index < rows.size(); ++index) {
-        all << index;
-        if (const auto &result = rows[index].result; !result || result->testStatus == Grade::Status::Error)
-            open << index;
-    }
-    return open.isEmpty() || wanted != settings ? all : open;
+    QList<qsizetype> open = allRows();
+    open.removeIf([this](qsizetype row) { return rows[row].result && rows[row].result->testStatus != Grade::Status::Error; });
+    return open.isEmpty() || wanted != settings ? allRows() : open;
 }
 
 ClassGrades readClassGrades(const QString &download, const Assignment &assignment, const std::stop_token &stop)

@@ -32,6 +32,9 @@ struct ClassGrades
     QList<Submission> submissions() const;
     /// Of the rows that have a result.
     QList<GradeRecord> records() const;
+    /// How many results an earlier version of the checker made. Testing them again may change their scores.
+    qsizetype outdatedResults() const;
+    QList<qsizetype> allRows() const;
     /// The rows that lack a result for these settings, or have an error. If there are none, all rows.
     QList<qsizetype> rowsToGrade(const GradingSettings &wanted) const;
 };

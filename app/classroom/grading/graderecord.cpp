@@ -4,7 +4,7 @@
 #include "classroom/grading/mainfile.h"
 #include "classroom/grading/rulecredit.h"
 #include "classroom/grading/safenames.h"
-#include "handlers/report/failureadvice.h"
+#include "handlers/report/diagnosis.h"
 #include "handlers/report/programtext.h"
 #include "support/i18n/contexts.h"
 
@@ -28,8 +28,8 @@ QList<int> failureLinesOf(const Grade &grade)
     if (const QList<ProgramFailure> failures = grade.report.failures(); !failures.isEmpty()) {
         for (const ExecutedStep &step : failures.constFirst().steps)
             places << step.source;
-        if (const int line = lineOfEarlyReply(failures.constFirst()); line > 0)
-            return {line};
+        if (const auto cause = diagnosisOf(failures.constFirst()).source)
+            places = {cause};
     }
     const QString mainFile = u'/' + safeRelativePath(runnablePath(grade.mainFile, true));
     for (const auto &place : std::as_const(places)) {

@@ -5,6 +5,9 @@
 
 namespace retrylab {
 
+/// Increase it whenever a program can get another verdict than in the last release. Up to 1.2, results have none.
+inline constexpr int kCheckerRevision = 1;
+
 /// One student's row: all that the tables, the feedback page and the gradebook show. Unlike a Grade, it can be stored.
 struct GradeRecord
 {
@@ -26,6 +29,7 @@ struct GradeRecord
     QString mainFile = {};
     QByteArray code = {};
     QList<int> failureLines = {}; ///< The lines of the main file that the first failure names.
+    int checkerRevision = kCheckerRevision;
     TeacherEdit edit = {};
     bool hasOutdatedEdit = false; ///< The teacher has reviewed another version of the submission.
     bool hasConflictingEdit = false;

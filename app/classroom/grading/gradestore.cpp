@@ -26,7 +26,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-constexpr int kGradeFileVersion = 2;
+constexpr int kResultVersion = 3, kEditVersion = 2;
 constexpr int kMostWarnings = 100;
 constexpr QLatin1StringView kResultSuffix("-result.json"), kEditSuffix("-edit.json"), kConflictInfix("-conflict-");
 
@@ -66,12 +66,12 @@ QJsonObject readGradeFile(const QString &path)
     const bool isOpen = QFileInfo(path).isFile() && file.open(QIODevice::ReadOnly);
     const QJsonObject json = isOpen ? QJsonDocument::fromJson(file.read(kMaxBytes)).object() : QJsonObject();
     const int version = json[u"version"].toInt();
-    return version >= 1 && version <= kGradeFileVersion ? json : QJsonObject();
+    return version >= 1 && version <= kResultVersion ? json : QJsonObject();
 }
 
 Result<> writeGradeFile(const QString &path, QJsonObject json, const Submission &submission)
 {
-    json[u"version"] = kGradeFileVersion;
+    json[u"version"] = path.endsWith(kResultSuffix) ? kResultVersion : kEditVersion;
     json[u"student"] = submission.student;
     if (const auto created = createDurableFolder(QFileInfo(path).path()); !created)
         return created.error();
@@ -154,6 +154,7 @@ std::optional<GradeStore::TestResult> readResultFile(const QString &path, const 
     record.isStrict = json[u"strict"].toBool();
     record.isAtRisk = json[u"atRisk"].toBool();
     record.isRiskUndecided = json[u"atRisk"].isNull();
+    record.checkerRevision = json[u"checker"].toInt();
     record.note = json[u"note"].toString();
     for (const auto &section : json[u"sections"].toArray())
         record.sections.append({section.toObject().value(u"heading").toString(), section.toObject().value(u"text").toString()});
@@ -280,6 +281,7 @@ Result<> GradeStore::writeResult(const Submission &submission, const GradeRecord
                            {u"strict"_s, settings.isStrict},
                            {u"atRisk"_s, record.isRiskUndecided ? QJsonValue() : QJsonValue(record.isAtRisk)},
                            {u"superseded"_s, isSupersededHandIn(submission)},
+                           {u"checker"_s, record.checkerRevision},
                            {u"note"_s, record.note},
                            {u"sections"_s, sections},
                            {u"mainFile"_s, record.mainFile},

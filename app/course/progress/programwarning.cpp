@@ -70,8 +70,12 @@ constexpr std::array kWarningRows{
     WarningRow{"waits-shrink", QT_TRANSLATE_NOOP("Warnings", "waits shrink"),
                QT_TRANSLATE_NOOP("Warnings", "The waits get shorter again during an outage, so the load on the "
                                              "server returns. Once they reach their limit, keep them there.")},
+    WarningRow{"wall-clock-deadline", QT_TRANSLATE_NOOP("Warnings", "deadline on the wall clock"),
+               QT_TRANSLATE_NOOP("Warnings",
+                                 "When the system clock is set back, the client retries after the server has forgotten "
+                                 "its key, which can duplicate the job. Measure the deadline with time.monotonic().")},
 };
-static_assert(kWarningRows.size() == std::size_t(ProgramWarning::WaitsShrink) + 1);
+static_assert(kWarningRows.size() == std::size_t(ProgramWarning::WallClockDeadline) + 1);
 
 } // namespace
 

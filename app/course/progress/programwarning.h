@@ -24,6 +24,7 @@ enum class ProgramWarning {
     RelayFallsBehind,
     NoJitter,
     WaitsShrink,
+    WallClockDeadline,
 };
 
 /// By the ID of the coding stage. No list is empty.

@@ -133,6 +133,10 @@ QList<PlannedHistory> clientHistories(HistoryPlanner &planner, ProgramCheck chec
             faults.insert(1, patient({.lostReply = 0, .downSeconds = 60}));
         break;
     case OrderDeadline:
+        faults << withServiceFault(order, {.downSeconds = ServiceFault::forever, .timeoutSeconds = 90});
+        faults.last().setsClockBack = faults.last().checksOnlyRule = true;
+        if (planner.canUse({OrderTimeout})) // A key that changes after any number of timeouts creates a second job.
+            faults << withServiceFault(order, {.downSeconds = kKeySeconds / 2, .losesOnlyReplies = true});
         for (const int timeout : {1, 30, 90, kKeySeconds + 60})
             faults << withServiceFault(order, {.lostReply = 0, .downSeconds = kKeySeconds, .timeoutSeconds = timeout});
         break;
@@ -158,7 +162,7 @@ const Assignment &clientAssignment()
         .entry = EntryPoint::Send,
         .service = Assignment::Service{QStringLiteral("post"), QT_TRANSLATE_NOOP("Program", "server"),
                                        QT_TRANSLATE_NOOP("Program", "job"), QStringLiteral("jobs"),
-                                       QStringLiteral("20b-backoff-and-jitter"),
+                                       QStringLiteral("01-first-request"),
                                        QT_TRANSLATE_NOOP("Program",
                                                          "The client is never killed in this test. To survive a crash, it "
                                                          "would have to store its key before the first attempt."),

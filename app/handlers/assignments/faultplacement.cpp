@@ -1,8 +1,91 @@
 #include "handlers/assignments/faultplacement.h"
 
 #include <algorithm>
+#include <functional>
 
 namespace retrylab {
+
+namespace {
+
+constexpr int kCrashesInSeries = 5, kTimeoutsInSeries = 10;
+
+/// A kill after the step's first call has arrived. If the service ignores that call, the last kill that leaves work undone.
+std::optional<ProgramStep> crashAroundCall(HistoryPlanner &planner, const ProgramHistory &prefix, const ProgramStep &step)
+{
+    const auto seen = planner.observeStep(prefix, step);
+    const QList<ProgramStep> crashes = crashesOf(planner, prefix, step);
+    for (qsizetype i = 0; i < crashes.size(); ++i) {
+        if (seen->classes[i + 1].contents.effects.size() > seen->classes.front().contents.effects.size())
+            return crashes[i];
+    }
+    return crashes.size() > 1 ? std::optional(crashes[crashes.size() - 2]) : std::nullopt;
+}
+
+/// Builds a history in which one request or email fails again and again.
+class FailureSeries
+{
+public:
+    FailureSeries(HistoryPlanner &planner, ProgramHistory prefix, ProgramStep step)
+        : m_planner(planner), m_history(std::move(prefix)), m_step(std::move(step))
+    {
+    }
+
+    FailureSeries &crash(int times)
+    {
+        return repeat(times, [this] { return crashAroundCall(m_planner, m_history, m_step); });
+    }
+
+    FailureSeries &loseReplies(int times)
+    {
+        constexpr int kSeconds = 100; // Within the limit on a run's simulated time.
+        return repeat(times, [this] {
+            return std::optional(withServiceFault(m_step, {.downSeconds = kSeconds, .losesOnlyReplies = true}));
+        });
+    }
+
+    PlannedHistory followedBy(const ProgramHistory &suffix) const { return {m_history + suffix, 1}; }
+
+private:
+    /// Stops early once a failure changes no file, because the program then cannot count it.
+    FailureSeries &repeat(int times, const std::function<std::optional<ProgramStep>()> &nextFailure)
+    {
+        for (int i = 0; i < times && !m_isOver; ++i) {
+            const auto failure = nextFailure();
+            if (!failure)
+                break;
+            const HistoryResult result = m_planner.resultOf(m_history << *failure);
+            m_isOver = result.violation || result.steps.isEmpty();
+            if (m_isOver || result.steps.constLast().result.files == result.steps.constLast().before.files)
+                break;
+            if (result.steps.constLast().result.runs.constFirst().end.lastReadingUs) // The attempt may have left a lease.
+                m_history.append({ProgramStep::Kind::Wait, {}, 1});
+        }
+        return *this;
+    }
+
+    HistoryPlanner &m_planner;
+    ProgramHistory m_history;
+    ProgramStep m_step;
+    bool m_isOver = false;
+};
+
+} // namespace
+
+QList<PlannedHistory> repeatedCrashes(HistoryPlanner &planner, const ProgramHistory &prefix, const ProgramStep &step,
+                                      const ProgramHistory &suffix)
+{
+    return {FailureSeries(planner, prefix, step).crash(kCrashesInSeries).followedBy(suffix)};
+}
+
+QList<PlannedHistory> repeatedTimeouts(HistoryPlanner &planner, const ProgramHistory &prefix, const ProgramStep &step,
+                                       const ProgramHistory &suffix, bool includesCrashes)
+{
+    const FailureSeries start(planner, prefix, step);
+    if (!includesCrashes)
+        return {FailureSeries(start).loseReplies(kTimeoutsInSeries).followedBy(suffix)};
+    return {FailureSeries(start).crash(1).loseReplies(1).crash(1).followedBy(suffix),
+            FailureSeries(start).loseReplies(kTimeoutsInSeries).crash(1).followedBy(suffix)};
+}
 
 QList<ProgramStep> crashesOf(HistoryPlanner &planner, const ProgramHistory &prefix, const ProgramStep &step)
 {

@@ -14,6 +14,15 @@ QList<ProgramStep> timeoutsOf(HistoryPlanner &planner, const ProgramHistory &pre
 QList<ProgramStep> racesOf(HistoryPlanner &planner, const ProgramHistory &prefix, const ProgramStep &step,
                            const ProgramStep &rival);
 
+// In these series, the calls of every failed attempt arrive, so a key that changes causes a second effect.
+
+/// A long series of crashes.
+QList<PlannedHistory> repeatedCrashes(HistoryPlanner &planner, const ProgramHistory &prefix, const ProgramStep &step,
+                                      const ProgramHistory &suffix);
+/// A long series of lost replies. With `includesCrashes`, also both orders of lost replies and crashes.
+QList<PlannedHistory> repeatedTimeouts(HistoryPlanner &planner, const ProgramHistory &prefix, const ProgramStep &step,
+                                       const ProgramHistory &suffix, bool includesCrashes);
+
 ProgramStep withServiceFault(ProgramStep step, const ServiceFault &fault);
 /// One history for each of the faults.
 QList<PlannedHistory> historiesAround(const ProgramHistory &prefix, const QList<ProgramStep> &faults,

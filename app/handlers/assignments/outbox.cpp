@@ -1,6 +1,7 @@
 #include "handlers/assignments/assignments.h"
 #include "handlers/assignments/effectrules.h"
 #include "handlers/assignments/faultplacement.h"
+#include "handlers/assignments/sharedkeys.h"
 
 #include <QCoreApplication>
 
@@ -121,12 +122,19 @@ QList<PlannedHistory> outboxHistories(HistoryPlanner &planner, ProgramCheck chec
             queue.append({.request = request});
         for (int i = int(queue.size()); i < kQueueLength; ++i)
             queue << submit(0, i, i);
-        return {{{a, finish, submit(0, 1, 0), finish}}, {queue << finish}};
+        QList<PlannedHistory> all{{{a, finish, submit(0, 1, 0), finish}}, {queue << finish}};
+        if (ProgramHistory pair = requestsSharingKey(planner); !pair.isEmpty())
+            all.append({pair << finish});
+        return all;
     }
     case EmailRace: return historiesAround({}, racesOf(planner, {}, a, a), {a, finish});
     case SubmitOutage: return {{{withServiceFault({.request = a.request, .rule = submitReplies}, outage), finish}}};
-    case RelayCrash: return historiesAround(queued, crashesOf(planner, queued, relay), recovery(planner, queued, finish));
-    case RelayTimeout: return historiesAround(queued, timeoutsOf(planner, queued, relay), recovery(planner, queued, finish));
+    case RelayCrash:
+        return historiesAround(queued, crashesOf(planner, queued, relay), recovery(planner, queued, finish)) +
+               repeatedCrashes(planner, queuing(planner, {a}), relay, {finish});
+    case RelayTimeout:
+        return historiesAround(queued, timeoutsOf(planner, queued, relay), recovery(planner, queued, finish)) +
+               repeatedTimeouts(planner, queuing(planner, {a}), relay, {finish}, planner.canUse({RelayCrash}));
     case RelayOutage:
         return historiesAround(queued, {withServiceFault({.entry = EntryPoint::Relay, .hourlyRuns = 12}, outage)}, {finish});
     case RelayRejection: {

@@ -1,6 +1,7 @@
 #include "handlers/assignments/assignments.h"
 #include "handlers/assignments/effectrules.h"
 #include "handlers/assignments/faultplacement.h"
+#include "handlers/assignments/sharedkeys.h"
 
 #include <QCoreApplication>
 
@@ -40,19 +41,25 @@ QList<PlannedHistory> paymentHistories(HistoryPlanner &planner, ProgramCheck che
     const auto timeouts = reusesFaults && !canReuseTimeouts(planner, a) ? QList<ProgramStep>() : timeoutsOf(planner, {}, a);
     switch (check) {
     case ChargeFirst: return {{{a}}};
-    case ChargeCrash: return historiesAround({}, crashes, {a, a}) + historiesAround({}, crashes, {nextDay, a});
+    case ChargeCrash:
+        return historiesAround({}, crashes, {a, a}) + historiesAround({}, crashes, {nextDay, a}) +
+               repeatedCrashes(planner, {}, a, {a});
     case ChargeReplies: return {{{a, a, conflicting, a}}};
     case ChargePerRequest: {
         ProgramHistory similar;
         for (const Request &request : requestsWithSimilarKeys(a.request.payload))
             similar.append({.request = request});
-        return {{{a, samePayload, submit(1, 0, 0), {.request = unusualRequest(a.request.rid)}, a}}, {similar}};
+        QList<PlannedHistory> all{{{a, samePayload, submit(1, 0, 0), {.request = unusualRequest(a.request.rid)}, a}}, {similar}};
+        if (const ProgramHistory pair = requestsSharingKey(planner); !pair.isEmpty())
+            all.append({pair});
+        return all;
     }
     case ChargeTimeout: {
         const ProgramStep outage = withServiceFault(a, {.downSeconds = ServiceFault::forever});
         // A late retry can differ from an immediate one only if the program reads the clock.
         return historiesAround({}, timeouts + QList{outage}, {a, a}) +
-               historiesAround({}, readsClock(planner, {}, a) ? timeouts : QList<ProgramStep>(), {nextDay, a});
+               historiesAround({}, readsClock(planner, {}, a) ? timeouts : QList<ProgramStep>(), {nextDay, a}) +
+               repeatedTimeouts(planner, {}, a, {a}, planner.canUse({ChargeCrash}));
     }
     case ChargeSequences: return historiesAround({}, crashes + timeouts, {b, a}) + historiesAround({}, crashes, {samePayload, a});
     case ChargeConflict: return historiesAround({}, crashes + timeouts, {conflicting, a, conflicting});

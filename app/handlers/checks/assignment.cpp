@@ -78,14 +78,21 @@ TracedCommand Assignment::commandFor(const ProgramLaunch &launch, TracerKind tra
 {
     constexpr int kClientSleepSeconds = 3600;
     const Request &request = step.request;
-    const QStringList function = service ? QStringList{entryPointName(step.entry), QString::number(step.repeats),
-                                                       QString::number(step.idleHours)}
-                                         : QStringList();
-    const QStringList arguments = step.entry == EntryPoint::Submit
-                                      ? QStringList{database, request.scope, request.rid, request.payload}
-                                  : step.entry == EntryPoint::Relay ? QStringList{database}
-                                                                    : QStringList{request.scope, request.payload};
-    TracedCommand command = launch.commandFor(tracer, function + arguments);
+    const bool searchesKeys = !step.keyCandidates.isEmpty();
+    QStringList arguments;
+    if (service) {
+        arguments << (searchesKeys ? QStringLiteral("keys") : entryPointName(step.entry)) << QString::number(step.repeats)
+                  << QString::number(step.idleHours) << QString::number(int(step.setsClockBack));
+    }
+    if (searchesKeys)
+        arguments << database << request.payload << step.keyCandidates;
+    else if (step.entry == EntryPoint::Submit)
+        arguments << database << request.scope << request.rid << request.payload;
+    else if (step.entry == EntryPoint::Relay)
+        arguments << database;
+    else
+        arguments << request.scope << request.payload;
+    TracedCommand command = launch.commandFor(tracer, arguments);
     if (step.entry == EntryPoint::Send)
         command.sleepSeconds = kClientSleepSeconds;
     return command;

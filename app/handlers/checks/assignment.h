@@ -38,7 +38,7 @@ struct Assignment
         const char *name;
         const char *effect; ///< What one call creates.
         QString table;      ///< The name under which the effects are shown.
-        QString lesson;     ///< The ID of the lesson that explains a failure.
+        QString lesson;     ///< The ID of the lesson that explains a duplicate after a missing or changed key.
         const char *caveat; ///< What a pass does not show.
         bool forgetsKeys = false;
     };

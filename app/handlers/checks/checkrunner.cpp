@@ -4,6 +4,8 @@
 #include "handlers/checks/warningsearch.h"
 #include "handlers/tracing/tracerecorder.h"
 
+#include <QFile>
+
 #include <algorithm>
 #include <atomic>
 #include <system_error>
@@ -54,6 +56,13 @@ void addSourceLines(QList<ExecutedStep> &steps, const Violation &violation)
     }
 }
 
+QStringList linesOfFile(const std::optional<SourceLine> &source)
+{
+    constexpr qint64 kMaxBytes = 1 << 20;
+    QFile file(source ? source->file : QString());
+    return source && file.open(QIODevice::ReadOnly) ? QString::fromUtf8(file.read(kMaxBytes)).split(u'\n') : QStringList();
+}
+
 } // namespace
 
 CheckRunner::CheckRunner(std::deque<ProgramWorkspace> &workspaces, StepCache &cache, Setup setup)
@@ -101,8 +110,10 @@ Result<CheckResult> CheckRunner::run(ProgramCheck check, const QList<PlannedHist
             return shortest.error();
         const Violation violation = shortest->violation.value_or(*result.violation);
         addSourceLines(shortest->steps, violation);
-        outcome.failures.append(
-            {check, violation, shortest->steps, histories[i].faultPoints, &m_workspaces.front().assignment()});
+        const bool needsNoFault = std::ranges::any_of(histories[i].steps, &ProgramStep::isFault) &&
+                                  std::ranges::none_of(shortest->steps, &ProgramStep::isFault, &ExecutedStep::step);
+        outcome.failures.append({check, violation, shortest->steps, histories[i].faultPoints, &m_workspaces.front().assignment(),
+                                 linesOfFile(shortest->steps.constLast().source), needsNoFault});
     }
     if (!outcome.failures.isEmpty())
         outcome.status = CheckResult::Status::Failed;

@@ -92,12 +92,25 @@ bool HistoryPlanner::canUse(const QList<ProgramCheck> &checks)
     return broken == checks.end();
 }
 
-bool HistoryPlanner::passes(const ProgramHistory &history)
+HistoryResult HistoryPlanner::resultOf(const ProgramHistory &history)
 {
     const auto result = m_runner.run(history);
     if (!result)
         m_error = result.error();
-    return result && !result->violation;
+    return result ? *result : HistoryResult();
+}
+
+bool HistoryPlanner::passes(const ProgramHistory &history)
+{
+    return !resultOf(history).violation && !m_error;
+}
+
+QByteArray HistoryPlanner::outputOf(const ProgramStep &step)
+{
+    const auto result = m_runner.runUnchecked(step);
+    if (!result)
+        m_error = result.error();
+    return result ? result->runs.constFirst().end.output : QByteArray();
 }
 
 bool HistoryPlanner::worksAlone(const Request &sent)
@@ -179,7 +192,10 @@ QList<PlannedHistory> HistoryPlanner::similarKeys() const
         if (a.scope.toInt() > 0 && a.rid.toInt() > 0)
             joined << Request{u"1"_s, u"23"_s, a.payload} << Request{u"12"_s, u"3"_s, a.payload};
     }
-    for (const QStringList &group : m_ids.isFreeText() ? lookAlikes(100) : QList<QStringList>()) {
+    const QString half(60, u'x');
+    const QList<QStringList> differingInside{{half + u'1' + half, half + u'2' + half}, {u"or-der"_s, u"or_der"_s, u"or der"_s}};
+    for (const QStringList &group :
+         m_ids.isFreeText() ? lookAlikes(100) + differingInside + textsWithEqualDigests() : QList<QStringList>()) {
         for (const QString &rid : group)
             ids.append({a.scope, rid, a.payload});
     }

@@ -36,6 +36,10 @@ public:
     bool canUse(const QList<ProgramCheck> &checks);
     /// Whether the history runs without a violation.
     bool passes(const ProgramHistory &history);
+    /// Empty after an error.
+    HistoryResult resultOf(const ProgramHistory &history);
+    /// What the program prints in a step that is not judged.
+    QByteArray outputOf(const ProgramStep &step);
     QList<PlannedHistory> handlerHistories(ProgramCheck check);
 
 private:

@@ -242,6 +242,11 @@ Result<HistoryResult> HistoryRunner::run(const ProgramHistory &history)
     return HistoryExecution(m_workspace, m_cache, m_empty, m_canWait).run(history);
 }
 
+Result<StepResult> HistoryRunner::runUnchecked(const ProgramStep &step)
+{
+    return m_cache.execute(m_workspace, {m_empty}, step, ProgramWorkspace::Patience::ReplyDue);
+}
+
 Result<std::shared_ptr<const Observation>> HistoryRunner::observeAfter(const ProgramHistory &prefix, const ProgramStep &step)
 {
     HistoryExecution execution(m_workspace, m_cache, m_empty, m_canWait);

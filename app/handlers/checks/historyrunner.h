@@ -13,6 +13,8 @@ public:
 
     /// A history that was interrupted through the stop token has no violation.
     Result<HistoryResult> run(const ProgramHistory &history);
+    /// Runs a step on the empty database, and does not judge it.
+    Result<StepResult> runUnchecked(const ProgramStep &step);
     /// Observes the request of a step that follows `prefix`, to find where faults can be injected.
     Result<std::shared_ptr<const Observation>> observeAfter(const ProgramHistory &prefix, const ProgramStep &step);
 

@@ -58,6 +58,7 @@ private:
     void learnReplyForm();
     bool touches(const QString &filePart) const;
     QList<ProgramCheck> brokenChecks() const;
+    std::optional<ProgramCheck> checkThatShowed(const ProgramFailure &failure) const;
     void moveShrunkFailures(CheckResult &outcome);
     void publish(const CheckResult &result);
     Result<PowerCuts> powerCutsAfter(HistoryRunner &observer, const ProgramHistory &prefix, const Request &request) const;
@@ -233,16 +234,29 @@ QList<ProgramCheck> ProgramChecker::brokenChecks() const
     return broken;
 }
 
+/// An earlier check of an assignment with a service that has violated the same property, also without a fault.
+std::optional<ProgramCheck> ProgramChecker::checkThatShowed(const ProgramFailure &failure) const
+{
+    if (!m_options.assignment->service || !failure.needsNoFault)
+        return std::nullopt;
+    for (const ProgramFailure &earlier : m_report.failures()) {
+        if (earlier.violation.fault == failure.violation.fault && !earlier.cause().step.isFault())
+            return earlier.check;
+    }
+    return std::nullopt;
+}
+
 /// A failure that no longer needs the faults of its check belongs to an earlier one.
 void ProgramChecker::moveShrunkFailures(CheckResult &outcome)
 {
     for (ProgramFailure failure : std::exchange(outcome.failures, {})) {
-        CheckResult target = m_report.resultOf(failure.fittingCheck());
+        CheckResult target = m_report.resultOf(checkThatShowed(failure).value_or(failure.fittingCheck()));
         if (target.status == Status::NotRun) {
             outcome.failures << failure;
             continue;
         }
         failure.check = outcome.prerequisite = target.check;
+        failure.needsNoFault = false;
         if (std::exchange(target.status, Status::Failed) == Status::Passed) {
             target.failures << failure;
             target.warnings.clear();

@@ -47,11 +47,15 @@ struct ProgramStep
     /// One process calls the entry point this often. Each call becomes an ExecutedStep, whose `point` is its number from 1.
     /// Of more than two orders, only two with the same key are traced, or else the last.
     int repeats = 1;
-    int idleHours = 0; ///< If set, the process has placed an untraced order and then been idle for this long.
+    int idleHours = 0;          ///< If set, the process has placed an untraced order and then been idle for this long.
+    bool setsClockBack = false; ///< During the second call to the service, the wall clock is set back by an hour.
+    /// Scopes and request IDs, alternately. If set, one process searches them for two requests that get the same key.
+    QStringList keyCandidates = {};
     /// The relay runs once an hour, up to this many times. It stops early once its `rule` holds.
     int hourlyRuns = 1;
-    EffectRule rule = nullptr;   ///< Must hold after this step, in addition to the assignment's invariant.
-    bool checksOnlyRule = false; ///< Another check has already shown that this step violates the invariant.
+    EffectRule rule = nullptr; ///< Must hold after this step, in addition to the assignment's invariant.
+    bool
+        checksOnlyRule = false; ///< The step may violate the invariant: another check has shown that, or it only earns a warning.
 
     ProgramStep withoutFault() const { return {.request = request, .entry = entry}; }
     bool isRace() const { return kind == Kind::Race || kind == Kind::SlowRace; }

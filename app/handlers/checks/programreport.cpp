@@ -15,32 +15,6 @@ const ExecutedStep &ProgramFailure::cause() const
     return fault == steps.crend() ? steps.constLast() : *fault;
 }
 
-QString ProgramFailure::lesson() const
-{
-    using Kind = ProgramStep::Kind;
-    using enum ProgramFault;
-    const auto &[step, before, result, source] = cause();
-    const ProgramFault fault = violation.fault;
-    if (assignment->service)
-        return codingError() ? QString() : assignment->service->lesson;
-    // No lesson is about mistakes in Python or SQL, or about handling text.
-    if (codingError() || check == ProgramCheck::SpecialText || (!step.isFault() && !lastRun().endedByItself()))
-        return {};
-    if (step.kind == Kind::PowerCut)
-        return u"10-power-cut"_s;
-    if (step.isRace() || step.isLockWait())
-        return u"25-look-up-too-early"_s;
-    if (step.kind == Kind::Kill && fault == Lost && !result.runs.constFirst().exchange.reply)
-        return u"42-a-record-of-nothing"_s;
-    if (step.isFault())
-        return u"80-where-did-it-crash"_s;
-    if (std::ranges::any_of(steps, [](const ExecutedStep &one) { return one.step.kind == Kind::Wait; }))
-        return {}; // Retention is taught after the handler's stages.
-    if (violation.expected == Violation::Expected::Conflict || check == ProgramCheck::OtherPayload)
-        return u"02-other-payload"_s;
-    return u"01-first-request"_s;
-}
-
 bool ProgramFailure::isUncommitted() const
 {
     const StepResult &last = steps.constLast().result;

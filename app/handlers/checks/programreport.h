@@ -14,11 +14,11 @@ struct ProgramFailure
     QList<ExecutedStep> steps; ///< Never empty. The last one violates the specification.
     int occurrences = 0;       ///< Kill points, failing operations or interleavings that fail this way.
     const Assignment *assignment = &handlerAssignment();
+    QStringList code = {};     ///< The lines of the file that the last step was running, if it is known.
+    bool needsNoFault = false; ///< Its check injects faults, but shrinking has removed them all.
 
     /// The last step with a fault, or else the last step.
     const ExecutedStep &cause() const;
-    /// The ID of the lesson that explains it, which the core path has before the failing stage. Empty if none fits.
-    QString lesson() const;
     /// Whether a request without any fault was acknowledged, but left no job at all.
     bool isUncommitted() const;
     /// The mistake in Python or SQL that kept the last run from replying. Null if there is none.

@@ -106,6 +106,12 @@ QString TextVariants::containing(const QString &text, int fallback) const
     return edited.isUndefined() ? numbered(fallback) : jsonTextOf(edited);
 }
 
+QList<QStringList> textsWithEqualDigests()
+{
+    using namespace Qt::StringLiterals;
+    return {{u"caf\u00e9"_s, u"caf\u00e8"_s, u"cafe\u0301"_s}, {u"plumless"_s, u"buckeroo"_s}, {u"aca"_s, u"bab"_s}};
+}
+
 bool hasEmptyKey(const Request &request)
 {
     return request.scope.isEmpty() || request.rid.isEmpty();

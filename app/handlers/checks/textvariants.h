@@ -31,6 +31,10 @@ private:
     bool m_isUuid;
 };
 
+/// Groups of texts that become equal if their non-ASCII characters are dropped or normalised, or that have the same CRC-32,
+/// Adler-32 or sum of bytes. The checksums stay equal with any common prefix and suffix.
+QList<QStringList> textsWithEqualDigests();
+
 /// Whether the scope or request ID is longer than the 255 characters that many services allow.
 bool hasVeryLongKey(const Request &request);
 bool hasEmptyKey(const Request &request);

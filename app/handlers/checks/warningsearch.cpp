@@ -123,7 +123,23 @@ bool haveFewValues(const QStringList &keys)
     return std::pow(characters, double(std::ranges::max(keys, {}, &QString::size).size())) < kEnoughValues;
 }
 
-/// Whether the keys look like the beginning of a hash or a UUID. Row IDs are short too, but they never repeat.
+/// Whether they are decimal numbers that neither count up nor lie close together, as row IDs do.
+bool areScatteredNumbers(const QStringList &keys)
+{
+    constexpr qint64 kWidestGap = 10;
+    QList<qint64> numbers;
+    for (const QString &key : keys) {
+        bool isNumber = false;
+        numbers << key.toLongLong(&isNumber);
+        if (!isNumber)
+            return false;
+    }
+    const auto [least, greatest] = std::ranges::minmax(numbers);
+    return !std::ranges::is_sorted(numbers) && !std::ranges::is_sorted(numbers, std::greater()) &&
+           double(greatest) - double(least) > double(kWidestGap * numbers.size());
+}
+
+/// Whether the keys look like a part of a hash or a UUID. Row IDs are short too, but they never repeat.
 bool hasShortHashKeys(const requestfile::Contents &contents)
 {
     static const QRegularExpression hexadecimal(u"^[0-9a-f]*[a-f][0-9a-f]*$"_s);
@@ -134,7 +150,7 @@ bool hasShortHashKeys(const requestfile::Contents &contents)
         return false;
     keys = differingPartsOf(keys);
     const bool haveOneLength = std::ranges::count(keys, keys.constFirst().size(), &QString::size) == keys.size();
-    return haveOneLength && keys.join(QString()).contains(hexadecimal) && haveFewValues(keys);
+    return ((haveOneLength && keys.join(QString()).contains(hexadecimal)) || areScatteredNumbers(keys)) && haveFewValues(keys);
 }
 
 /// Every history starts at the same time, but with other random numbers. Within a history that passed, the keys differ.
@@ -152,6 +168,16 @@ void addOrderKeyWarnings(const std::vector<HistoryResult> &histories, WarningSet
         warnings.insert(ProgramWarning::ClockKey);
     else if (haveFewValues(differingPartsOf(keys)))
         warnings.insert(ProgramWarning::ShortKey);
+}
+
+/// The same outage without the change of the clock has passed, so the client then stops before its key expires.
+bool outlastsKeyAfterSetback(const HistoryResult &history)
+{
+    constexpr qint64 kKeyUs = 600'000'000;
+    if (history.steps.isEmpty() || !history.steps.constFirst().step.setsClockBack)
+        return false;
+    const QList<ServiceCall> calls = exchangesOf(history.steps).value(0).calls;
+    return !calls.isEmpty() && calls.constLast().startUs - calls.constFirst().startUs > kKeyUs;
 }
 
 /// Each history is one order during an outage.
@@ -196,6 +222,8 @@ QList<ProgramWarning> findWarnings(ProgramCheck check, const std::vector<History
         if ((check == EmailPerRequest || check == ChargePerRequest) && !history.steps.isEmpty() &&
             hasShortHashKeys(history.steps.constLast().result.contents))
             warnings.insert(ProgramWarning::ShortKey);
+        if (outlastsKeyAfterSetback(history))
+            warnings.insert(ProgramWarning::WallClockDeadline);
         addCallWarnings(exchanges, warnings);
     }
     if (check == OrderKeys)

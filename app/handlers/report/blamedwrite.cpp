@@ -36,42 +36,76 @@ QList<TraceEntry> callsAndCommittedWrites(const ProgramRun &run)
     return all;
 }
 
+/// What all passes of the relay did, in order.
+QList<BlamedWrite> relayActions(const QList<ExecutedStep> &steps)
+{
+    QList<BlamedWrite> all;
+    for (qsizetype step = 0; step < steps.size(); ++step) {
+        for (const ProgramRun &run : steps[step].result.runs) {
+            for (const TraceEntry &entry :
+                 run.exchange.entry == EntryPoint::Relay ? callsAndCommittedWrites(run) : QList<TraceEntry>())
+                all.append({step, entry});
+        }
+    }
+    return all;
+}
+
+/// The last write whose line has changed more rows than the service has answered calls. Nothing if that line wrote with
+/// different values, because it is then unknown which of them concerned the missing email.
+std::optional<BlamedWrite> writeWithoutAnswer(const QList<BlamedWrite> &actions)
+{
+    const auto answers = std::ranges::count_if(
+        actions, [](const BlamedWrite &one) { return one.statement.service && !one.statement.service->hasTimedOut(); });
+    for (auto write = actions.crbegin(); write != actions.crend(); ++write) {
+        if (write->statement.changedRows == 0)
+            continue;
+        QList<BlamedWrite> sameLine = actions;
+        sameLine.removeIf([&write](const BlamedWrite &one) {
+            return one.statement.changedRows == 0 || one.statement.source != write->statement.source;
+        });
+        qint64 rows = 0;
+        bool isOneStatement = true;
+        for (const BlamedWrite &one : std::as_const(sameLine)) {
+            rows += one.statement.changedRows;
+            isOneStatement = isOneStatement && one.statement.text == write->statement.text;
+        }
+        if (rows <= answers)
+            continue;
+        if (!isOneStatement)
+            return std::nullopt;
+        // A statement that selects too many rows already does its harm the first time.
+        return write->statement.changedRows > 1 ? sameLine.constFirst() : *write;
+    }
+    return std::nullopt;
+}
+
+/// The last write between a call for the email and a call for another.
+std::optional<BlamedWrite> writeAfterCall(const QList<BlamedWrite> &actions, const ServiceCall &repeated)
+{
+    std::optional<BlamedWrite> found;
+    bool followsOwnCall = false;
+    for (const BlamedWrite &action : actions) {
+        if (const auto &call = action.statement.service)
+            followsOwnCall = call->scope == repeated.scope && call->payload == repeated.payload;
+        else if (followsOwnCall)
+            found = action;
+    }
+    return found;
+}
+
 } // namespace
 
 std::optional<BlamedWrite> blamedWrite(const QList<ExecutedStep> &steps, const Violation &violation)
 {
-    const bool isMissing = violation.fault == ProgramFault::MissingEffect;
-    if (steps.isEmpty() || (!isMissing && violation.fault != ProgramFault::NeedlessCall))
-        return std::nullopt;
-    // A relay that still makes calls may be blocked by another email.
-    if (isMissing && !steps.constLast().result.runs.value(0).exchange.calls.isEmpty())
-        return std::nullopt;
-
-    const Exchange run = violation.exchange.value_or(Exchange());
-    const Request email = isMissing ? run.request : Request{run.calls.value(0).scope, {}, run.calls.value(0).payload};
-    std::optional<BlamedWrite> latest, blamed;
-    bool followsOwnCall = false;
-    for (qsizetype step = 0; step < steps.size(); ++step) {
-        for (const ProgramRun &one : steps[step].result.runs) {
-            for (const TraceEntry &entry :
-                 one.exchange.entry == EntryPoint::Relay ? callsAndCommittedWrites(one) : QList<TraceEntry>()) {
-                if (entry.service) {
-                    followsOwnCall = entry.service->scope == email.scope && entry.service->payload == email.payload;
-                    blamed = followsOwnCall ? latest : blamed;
-                    continue;
-                }
-                latest = BlamedWrite{step, entry};
-                blamed = followsOwnCall ? latest : blamed;
-            }
-        }
-        followsOwnCall = false;
-        if (const ProgramStep &fault = steps[step].step;
-            fault.isFault() && fault.entry != EntryPoint::Relay && !latest && isMissing && fault.kind == ProgramStep::Kind::Kill)
-            return std::nullopt; // submit() was killed before it queued the email.
-        if (steps[step].step.isFault() && !blamed)
-            blamed = latest;
+    if (violation.fault == ProgramFault::NeedlessCall) {
+        const ServiceCall call = violation.exchange.value_or(Exchange()).calls.value(0);
+        return call.outcome == ServiceCall::Outcome::Rejected ? std::nullopt : writeAfterCall(relayActions(steps), call);
     }
-    return blamed ? blamed : latest;
+    // A relay that still makes calls may be blocked by another email.
+    if (violation.fault != ProgramFault::MissingEffect || steps.isEmpty() ||
+        !steps.constLast().result.runs.value(0).exchange.calls.isEmpty())
+        return std::nullopt;
+    return writeWithoutAnswer(relayActions(steps));
 }
 
 } // namespace retrylab

@@ -12,6 +12,7 @@ struct BlamedWrite
 };
 
 /// The write after which the relay skips an email that is missing, or in spite of which it repeats a call.
+/// Nothing unless the history shows which one it is.
 std::optional<BlamedWrite> blamedWrite(const QList<ExecutedStep> &steps, const Violation &violation);
 
 } // namespace retrylab

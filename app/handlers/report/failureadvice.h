@@ -4,11 +4,11 @@
 
 namespace retrylab {
 
-/// The likely cause, for failures that students often misread. Empty for the others.
-QString adviceFor(const ProgramFailure &failure);
 /// What the program printed in place of a reply, if it ran normally without a fault. Empty otherwise.
 QString misspeltReply(const ProgramFailure &failure);
-/// The line that acknowledged a lost job before its transaction was committed. 0 if there is none.
+/// The output that acknowledged a lost job before its transaction was committed. Null if there is none.
+const TraceEntry *earlyReplyOf(const ProgramFailure &failure);
+/// Its line, or 0.
 int lineOfEarlyReply(const ProgramFailure &failure);
 /// What the last lookup before a wrong reply found. Empty if that is unknown.
 QString lookupText(const ProgramFailure &failure);

@@ -1,5 +1,6 @@
 #include "handlers/report/failureheadline.h"
 
+#include "handlers/report/diagnosis.h"
 #include "handlers/report/failureadvice.h"
 #include "handlers/report/failuretext.h"
 #include "handlers/report/playback.h"
@@ -97,36 +98,23 @@ QString failureHeadline(const ProgramFailure &failure)
 QString failureExplanation(const ProgramFailure &failure)
 {
     const ExecutedStep &cause = failure.cause();
-    const QList<TraceEntry> &trace = cause.result.runs.constLast().end.trace;
-    const auto commit = std::find_if(trace.crbegin(), trace.crend(),
-                                     [](const TraceEntry &one) { return one.kind == TraceEntry::Kind::Unlock; });
-    const int commitLine = commit == trace.crend() ? 0 : commit->source.value_or(SourceLine()).line;
-    const bool isDuplicate = failure.violation.fault == ProgramFault::Duplicate,
-               isKill = cause.step.kind == ProgramStep::Kind::Kill;
-    const requestfile::Contents &left = cause.result.contents;
-    QString advice = adviceFor(failure);
-    if (failure.violation.isAboutService())
-        return advice;
-    if (cause.result.runs.constLast().end.assumedTransaction && isKill && !advice.isEmpty())
-        return advice;
-    if (isDuplicate && isKill && cause.step.timedOutLock < 0 && commitLine > 0 && left.jobs.size() > left.records &&
-        failure.steps.size() == 2)
-        return ProgramText::tr("Line %1 had already committed the job, but no record, so the retry inserted another.")
-            .arg(commitLine);
-    if (isDuplicate && cause.step.isRace() && cause.step.rival == cause.step.request && failure.steps.size() == 1)
-        return ProgramText::tr("Process 2 handled the same request while process 1 was paused, and both inserted a job.");
-    if (isKill && cause.result.runs.constFirst().exchange.reply && failure.violation.fault == ProgramFault::Lost)
-        return ProgramText::tr("The client already had its reply, so it never retries. Reply only after COMMIT.");
-    if (cause.step.withholdsFix)
-        return QString(faultLines(cause).join(u' ') + u' ' + advice).trimmed();
-    if (cause.step.kind == ProgramStep::Kind::PowerCut)
-        return QStringList{commitSettingsText(cause.step.cut->settings), advice, faultLines(cause).constLast()}
-            .join(u' ')
-            .simplified();
-    const QString explanation = !advice.isEmpty()
-                                    ? advice
-                                    : ProgramText::tr("Expected: %1. Actual: %2").arg(expectedText(failure), actualText(failure));
-    return QString(lookupText(failure) + u' ' + explanation).trimmed();
+    const QString diagnosis = diagnosisOf(failure).text;
+    QStringList sentences{diagnosis};
+    if (cause.step.withholdsFix) {
+        sentences += faultLines(cause);
+    } else if (const auto &cut = cause.step.cut) {
+        sentences << (cut->lostFiles.isEmpty() ? commitSettingsText(cut->settings) : QString()) << faultLines(cause).constLast();
+    } else if (failure.violation.fault == ProgramFault::Duplicate && cause.step.isRace() &&
+               cause.step.rival == cause.step.request && failure.steps.size() == 1) {
+        sentences << ProgramText::tr("Both processes handled the same request, and both inserted a job.");
+    } else {
+        sentences << lookupText(failure);
+        if (diagnosis.isEmpty())
+            sentences << ProgramText::tr("Expected: %1. Actual: %2").arg(expectedText(failure), actualText(failure));
+    }
+    sentences.removeAll(QString());
+    sentences.removeDuplicates();
+    return sentences.join(u' ');
 }
 
 } // namespace retrylab

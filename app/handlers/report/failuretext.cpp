@@ -1,6 +1,7 @@
 #include "handlers/report/failuretext.h"
 
 #include "course/lessons/lessonreader.h"
+#include "handlers/report/diagnosis.h"
 #include "handlers/report/failureadvice.h"
 #include "handlers/report/playback.h"
 #include "handlers/report/servicefailure.h"
@@ -16,6 +17,7 @@
 
 #include <algorithm>
 #include <cstdlib>
+#include <limits>
 
 namespace retrylab {
 
@@ -68,16 +70,14 @@ QStringList powerCutLines(const PowerCutFinding &cut, bool withholdsFix)
     if (cut.hasIdleConnection)
         lines.prepend(
             ProgramText::tr("Another connection is open, as on any busy server, so closing the database does not sync it."));
-    const QString ineffective = ineffectiveLevelText(cut); // The program has tried the usual fix already.
-    if (withholdsFix || !ineffective.isEmpty()) {
+    const bool omitsFix = withholdsFix || !ineffectiveLevelText(cut).isEmpty(); // The program has tried the usual fix already.
+    if (omitsFix) {
         lines << (cut.restoresJournal ? ProgramText::tr("The deleted journal reappears and rolls back the last commit.")
                                       : ProgramText::tr("They were only in the page cache."));
     }
     if (cut.settings)
         lines << commitSettingsText(cut.settings);
-    if (!ineffective.isEmpty())
-        return lines << ineffective;
-    if (withholdsFix)
+    if (omitsFix)
         return lines;
     if (cut.restoresJournal) {
         lines << ProgramText::tr(
@@ -92,9 +92,8 @@ QStringList powerCutLines(const PowerCutFinding &cut, bool withholdsFix)
         lines << ProgramText::tr(
             "The program writes no journal file, so SQLite cannot roll back a partial commit. Check PRAGMA journal_mode.");
     } else {
-        lines << ProgramText::tr(
-            "A kill cannot leave this state; only writes that were not yet synced can. Check that every "
-            "transaction runs with PRAGMA synchronous=FULL or EXTRA. SQLite reports no error for a misspelt level.");
+        lines << ProgramText::tr("A kill cannot leave this state; only writes that were not yet synced can. Check that every "
+                                 "transaction runs with PRAGMA synchronous=FULL or EXTRA.");
     }
     return lines;
 }
@@ -175,56 +174,95 @@ QString resultLine(const ProgramRun &run)
                : endText(run.end);
 }
 
-/// For a step that involves the relay or the client.
-QStringList functionLines(const ExecutedStep &executed, const Assignment &assignment)
+constexpr quint64 kEndOfTrace = std::numeric_limits<quint64>::max();
+
+/// The calls and the last caught error whose TraceEntry::order is at least `from` and less than `to`.
+QStringList actionLines(const ProgramRun &run, const Assignment &assignment, quint64 from = 0, quint64 to = kEndOfTrace)
 {
-    const QList<ProgramRun> &runs = executed.result.runs;
-    const auto linesOf = [&](const ProgramRun &run) {
-        QStringList lines = serviceCallLines(run.exchange, assignment);
-        if (run.end.reason != ProgramEnd::Reason::Killed)
-            lines << (run.exchange.entry == EntryPoint::Submit ? ProgramText::tr("Reply: %1").arg(runText(run))
-                                                               : resultLine(run));
-        return lines;
-    };
-    QStringList fault = faultLines(executed);
-    if (executed.source)
-        fault << sourceText(*executed.source);
-    if (!executed.step.isRace())
-        return executed.step.kind == ProgramStep::Kind::ServiceFault ? fault + linesOf(runs[0]) : linesOf(runs[0]) + fault;
-    return fault + QStringList{ProgramText::tr("Meanwhile, in a second process: %1").arg(invocationText(runs[0].exchange))} +
-           linesOf(runs[0]) + QStringList{ProgramText::tr("In the first process, before and after the pause:")} +
-           linesOf(runs[1]);
+    const TraceEntry *caught = run.exchange.entry == EntryPoint::Submit ? lastCaughtError(run.end.trace) : nullptr;
+    QStringList lines;
+    Exchange part;
+    for (const TraceEntry &entry : run.end.trace) {
+        if (entry.order < from || entry.order >= to)
+            continue;
+        if (entry.service)
+            part.calls << *entry.service;
+        else if (&entry == caught)
+            lines << serviceCallLines(std::exchange(part, {}), assignment) << caughtErrorText(entry);
+    }
+    return lines << serviceCallLines(part, assignment);
 }
 
-/// For a step that involves only submit().
+quint64 endOrderOf(const ProgramRun &run)
+{
+    return run.end.trace.isEmpty() ? 0 : run.end.trace.constLast().order;
+}
+
+QStringList raceLines(const ExecutedStep &executed, const Assignment &assignment)
+{
+    const ProgramRun &first = executed.result.runs.constLast(), &second = executed.result.runs.constFirst();
+    const qsizetype paused = traceBefore(first.end.trace, executed.result.call.value_or(std::numeric_limits<int>::max())).size();
+    const quint64 resume = paused < first.end.trace.size() ? first.end.trace[paused].order : kEndOfTrace;
+    const auto ending = [&](const ProgramRun &run, quint64 from, const QString &form) {
+        const bool isSubmit = run.exchange.entry == EntryPoint::Submit;
+        return actionLines(run, assignment, from)
+               << form.arg(isSubmit ? runText(run) : resultLine(run)) << (isSubmit ? rawOutputLines(run) : QStringList());
+    };
+    const QString firstResult = ProgramText::tr("The first process’s result: %1"),
+                  secondResult = ProgramText::tr("The second process’s result: %1");
+    QStringList lines = actionLines(first, assignment, 0, resume) + faultLines(executed);
+    if (executed.source)
+        lines << sourceText(*executed.source);
+    lines << ProgramText::tr("Meanwhile, in a second process: %1").arg(invocationText(second.exchange));
+    if (endOrderOf(second) < resume) {
+        return lines << ending(second, 0, secondResult) << ProgramText::tr("The first process resumes.")
+                     << ending(first, resume, firstResult);
+    }
+    lines << actionLines(second, assignment, 0, resume)
+          << ProgramText::tr("The second process has to wait, so the first resumes.");
+    const QStringList firstEnd = ending(first, resume, firstResult), secondEnd = ending(second, resume, secondResult);
+    return lines + (endOrderOf(first) < endOrderOf(second) ? firstEnd + secondEnd : secondEnd + firstEnd);
+}
+
+/// For a run of the relay or the client.
+QStringList functionLines(const ExecutedStep &executed, const Assignment &assignment)
+{
+    const ProgramRun &run = executed.result.runs.constFirst();
+    QStringList actions = actionLines(run, assignment), fault = faultLines(executed);
+    if (run.end.reason != ProgramEnd::Reason::Killed)
+        actions << resultLine(run);
+    if (executed.source)
+        fault << sourceText(*executed.source);
+    return executed.step.kind == ProgramStep::Kind::ServiceFault ? fault + actions : actions + fault;
+}
+
+/// For a run of submit().
 QStringList submitLines(const ExecutedStep &executed, const Assignment &assignment)
 {
     const auto &[step, before, result, source] = executed;
-    const QStringList calls = serviceCallLines(result.runs.constLast().exchange, assignment);
-    QStringList lines = step.kind == ProgramStep::Kind::Kill ? calls + faultLines(executed) : faultLines(executed) + calls;
+    const ProgramRun &run = result.runs.constFirst();
+    const bool isKill = step.kind == ProgramStep::Kind::Kill;
+    QStringList lines = faultLines(executed);
     if (source)
         lines << sourceText(*source);
-    if (const TraceEntry *caught = lastCaughtError(result.runs.constLast().end.trace))
-        lines << caughtErrorText(*caught);
+    if (isKill) // A lock timeout comes first, and the kill last.
+        lines = lockWaitLines(executed) + actionLines(run, assignment) + lines.sliced(lockWaitLines(executed).size());
+    else
+        lines = step.isFault() ? lines + actionLines(run, assignment) : actionLines(run, assignment) + lines;
     const QStringList leftFiles = result.files.without(before.files.files().keys()).files().keys();
-    if (step.kind == ProgramStep::Kind::Kill && !leftFiles.isEmpty())
+    if (isKill && !leftFiles.isEmpty())
         lines << ProgramText::tr("New files that it leaves: %1").arg(inOneLine(leftFiles.join(u", "_s)));
-    if (step.isRace()) {
-        lines << ProgramText::tr("Meanwhile, a second process handles %1").arg(requestText(step.rival))
-              << serviceCallLines(result.runs.constFirst().exchange, assignment)
-              << ProgramText::tr("The second process’s result: %1").arg(runText(result.runs.constFirst()))
-              << rawOutputLines(result.runs.constFirst())
-              << ProgramText::tr("The first process resumes. Its result: %1").arg(runText(result.runs.constLast()));
-    } else if (step.kind == ProgramStep::Kind::Send && !result.runs.constFirst().endedByItself()) {
-        const bool hasGivenUp = result.runs.constFirst().end.reason == ProgramEnd::Reason::Killed;
+    if (step.kind == ProgramStep::Kind::Send && !run.endedByItself()) {
+        const bool hasGivenUp = run.end.reason == ProgramEnd::Reason::Killed;
         lines << (hasGivenUp ? ProgramText::tr("The program is still waiting, so the client gives up for now.")
                              : ProgramText::tr("The program does not finish, and the client times out."));
-    } else if (step.kind != ProgramStep::Kind::Kill || result.runs.constFirst().exchange.reply) {
-        const ProgramRun &run = result.runs.constFirst();
+    } else if (!isKill || run.exchange.reply) {
         const bool isSilent = !run.exchange.reply && run.end.output.trimmed().isEmpty();
-        lines << (isSilent ? ProgramText::tr("Reply: none") : ProgramText::tr("Reply: %1").arg(runText(run)));
+        const bool precedesFault = isKill || step.cut;
+        lines.insert(precedesFault && !isSilent ? 0 : lines.size(),
+                     isSilent ? ProgramText::tr("Reply: none") : ProgramText::tr("Reply: %1").arg(runText(run)));
     }
-    return lines << rawOutputLines(result.runs.constLast());
+    return lines << rawOutputLines(run);
 }
 
 /// The first line introduces the step, and the others are its details.
@@ -234,7 +272,12 @@ QStringList stepLines(const ExecutedStep &executed, const Assignment &assignment
         return faultLines(executed);
     const StepResult &result = executed.result;
     QStringList lines{invocationText(result.runs.constLast().exchange)};
-    lines += executed.step.entry == EntryPoint::Submit ? submitLines(executed, assignment) : functionLines(executed, assignment);
+    if (executed.step.isRace())
+        lines += raceLines(executed, assignment);
+    else if (executed.step.entry == EntryPoint::Submit)
+        lines += submitLines(executed, assignment);
+    else
+        lines += functionLines(executed, assignment);
     if (!assignment.schema.isEmpty())
         lines << jobsText(result.contents);
     if (assignment.service)
@@ -366,6 +409,9 @@ QStringList faultLines(const ExecutedStep &executed)
         if (const int hours = executed.step.idleHours; hours > 0)
             return QStringList{ProgramText::tr("The process placed its previous order %1 hours ago.").arg(hours)} +
                    serviceFaultLines(executed.step.service);
+        if (executed.step.setsClockBack)
+            return serviceFaultLines(executed.step.service)
+                   << ProgramText::tr("During the second call, the system clock is set back by an hour.");
         return serviceFaultLines(executed.step.service);
     }
     return {};
@@ -497,26 +543,31 @@ QString actualText(const ProgramFailure &failure)
 
 QStringList storyOf(const ProgramFailure &failure)
 {
+    const ProgramDiagnosis diagnosis = diagnosisOf(failure);
     QStringList lines;
+    if (!diagnosis.text.isEmpty())
+        lines << diagnosis.text;
+    if (failure.needsNoFault && failure.assignment->service)
+        lines << ProgramText::tr("The program fails even without the faults that this check injects.");
+    qsizetype lastStep = 0;
     for (qsizetype i = 0; i < failure.steps.size(); ++i) {
+        lastStep = lines.size();
         QString prefix = QString::number(i + 1) + u". "_s;
         for (const QString &line : stepLines(failure.steps[i], *failure.assignment)) {
             lines << prefix + line;
             prefix.fill(u' ');
         }
     }
+    if (const QString lookup = lookupText(failure); !lookup.isEmpty()) // It precedes the last step's reply.
+        lines.insert(lastStep + 1, QString(lines[lastStep].indexOf(u' ') + 1, u' ') + lookup);
     lines << ProgramText::tr("Expected: %1").arg(expectedText(failure)) << ProgramText::tr("Actual: %1").arg(actualText(failure));
-    for (const QString &line : {lookupText(failure), adviceFor(failure)}) {
-        if (!line.isEmpty() && lines.filter(line).isEmpty())
-            lines << line;
-    }
     if (const QStringList errors = errorOutputOf(failure); !errors.isEmpty()) {
         lines << ProgramText::tr("Error output:");
         for (const QString &line : errors)
             lines << u"   "_s + line;
     }
-    if (const QString lesson = failure.lesson(); !lesson.isEmpty())
-        lines << ProgramText::tr("See the lesson “%1”.").arg(lessonTitle(lesson));
+    if (!diagnosis.lesson.isEmpty())
+        lines << ProgramText::tr("See the lesson “%1”.").arg(lessonTitle(diagnosis.lesson));
     return lines;
 }
 

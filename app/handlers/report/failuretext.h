@@ -30,7 +30,8 @@ QString faultText(const ExecutedStep &executed);
 
 QString expectedText(const ProgramFailure &failure);
 QString actualText(const ProgramFailure &failure);
-/// The counterexample: its numbered steps, the expected and actual result, the error output and the lesson. One entry per line.
+/// The counterexample: its cause, its numbered steps, the expected and actual result, the error output and the lesson. One entry
+/// per line.
 QStringList storyOf(const ProgramFailure &failure);
 
 /// How a run without a reply ended, as a sentence.

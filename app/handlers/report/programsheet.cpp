@@ -1,5 +1,6 @@
 #include "handlers/report/programsheet.h"
 
+#include "handlers/report/diagnosis.h"
 #include "handlers/report/failuretext.h"
 #include "handlers/report/programtext.h"
 #include "storage/labfile/sqlitefile.h"
@@ -75,7 +76,7 @@ QVariantList checkFacts(const ProgramReport &report)
                           {u"histories"_s, result.histories},
                           {u"details"_s, checkDetails(result).join(u'\n')}};
         if (!result.failures.isEmpty()) {
-            facts.insert(u"lesson"_s, result.failures.constFirst().lesson());
+            facts.insert(u"lesson"_s, diagnosisOf(result.failures.constFirst()).lesson);
             facts.insert(u"trace"_s, traceFacts(result.failures.constFirst()));
         }
         all << facts;

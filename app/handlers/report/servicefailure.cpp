@@ -5,6 +5,7 @@
 #include "handlers/report/playback.h"
 #include "handlers/report/programtext.h"
 #include "handlers/report/servicetext.h"
+#include "handlers/report/tracequery.h"
 #include "support/i18n/contexts.h"
 
 #include <QMap>
@@ -18,24 +19,14 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-bool endsInTransaction(const ProgramRun &run)
-{
-    bool isOpen = false;
-    for (const TraceEntry &entry : run.end.trace) {
-        const QString word = entry.kind == TraceEntry::Kind::Statement ? firstWordOf(entry.text) : QString();
-        isOpen = word == u"BEGIN" || (isOpen && word != u"COMMIT" && word != u"END" && word != u"ROLLBACK");
-    }
-    return isOpen;
-}
-
 class ServiceFailureWriter
 {
 public:
     ServiceFailureWriter(const Violation &violation, const Assignment &assignment, const QList<Exchange> &exchanges,
-                         QString cause, QList<Effect> effects = {})
+                         QString cause, QList<Effect> effects = {}, bool hasFault = false)
         : m_violation(violation), m_run(violation.exchange.value_or(Exchange())), m_effect(effectName(assignment)),
           m_function(assignment.service ? assignment.service->function : QString()), m_cause(std::move(cause)),
-          m_hasRelay(assignment.hasRelay), m_ownEffects(std::move(effects))
+          m_hasRelay(assignment.hasRelay), m_hasFault(hasFault), m_ownEffects(std::move(effects))
     {
         for (const Exchange &exchange : exchanges) {
             m_calls += exchange.calls;
@@ -135,11 +126,11 @@ private:
             return ProgramText::tr("Its last call timed out without arriving, and was never repeated. After a timeout, it is "
                                    "unknown whether a call took effect.");
         // After a fault, a known key may only be the repeat of the other job's call.
-        if (!calls.isEmpty() && calls.constLast().outcome != New && (!isAmbiguous() || m_cause.isEmpty()))
+        if (!calls.isEmpty() && calls.constLast().outcome != New && (!isAmbiguous() || !m_hasFault))
             return ProgramText::tr("The last call had %1, which another request had already used, so the service did nothing.")
                 .arg(serviceKeyText(calls.constLast().key));
         const QString text = noCallText();
-        return m_hasRelay || m_cause.isEmpty()
+        return m_hasRelay || !m_hasFault
                    ? text
                    : text + u' ' + ProgramText::tr("Make the call before the commit, or repeat it on every REPLAY.");
     }
@@ -241,14 +232,12 @@ private:
 
     ServiceFailureText heldLock() const
     {
-        return {
-            u"lock-held"_s,
-            ProgramText::tr("call under the write lock"),
-            ProgramText::tr("%1() is called while the write lock is held.").arg(m_function),
-            ProgramText::tr("no open write transaction during a call"),
-            ProgramText::tr("call under the write lock"),
-            ProgramText::tr("A slow service would block every request. Commit before each call. Without isolation_level=None, "
-                            "an UPDATE begins a transaction by itself.")};
+        return {u"lock-held"_s,
+                ProgramText::tr("call under the write lock"),
+                ProgramText::tr("%1() is called while the write lock is held.").arg(m_function),
+                ProgramText::tr("no open write transaction during a call"),
+                ProgramText::tr("call under the write lock"),
+                ProgramText::tr("A slow service would block every request. Commit before each call.")};
     }
 
     ServiceFailureText wrongResult() const
@@ -331,7 +320,7 @@ private:
     const Violation &m_violation;
     Exchange m_run;
     QString m_effect, m_function, m_cause;
-    bool m_hasRelay;
+    bool m_hasRelay, m_hasFault;
     QList<ServiceCall> m_calls;
     QList<Effect> m_ownEffects;   ///< Those with the scope and payload of m_run's request, if the caller knows them.
     QMap<qint64, Request> m_jobs; ///< The acknowledged jobs with that scope and payload, by ID.
@@ -350,14 +339,24 @@ bool isFreedRowId(const ServiceCall &conflict, const QList<Exchange> &exchanges)
            });
 }
 
+/// Whether the sqlite3 module executed BEGIN on behalf of a write.
+bool beginsImplicitly(const QList<TraceEntry> &trace)
+{
+    const TraceEntry *begin = lastStatement(trace, u"BEGIN$"_s);
+    return begin && std::ranges::any_of(
+                        trace, [begin](const TraceEntry &one) { return one.changedRows > 0 && one.source == begin->source; });
+}
+
 /// Improves on an explanation that knows only the calls.
 QString explanationFromHistory(const ProgramFailure &failure, const QString &explanation)
 {
     const ProgramFault fault = failure.violation.fault;
     const ExecutedStep &last = failure.steps.constLast();
-    if (fault == ProgramFault::NeedlessCall && endsInTransaction(failure.lastRun()))
+    if (fault == ProgramFault::NeedlessCall && endsInTransaction(failure.lastRun().end.trace))
         return ProgramText::tr("Is COMMIT missing? %1() returns with its transaction open, so SQLite rolls back its writes.")
             .arg(entryPointName(last.step.entry));
+    if (fault == ProgramFault::CallHoldsLock && beginsImplicitly(failure.lastRun().end.trace))
+        return ProgramText::tr("Without isolation_level=None, a write begins a transaction by itself.") + u' ' + explanation;
     if (last.step.idleHours > 0)
         return ProgramText::tr("The same order works in a new process, but this one is %1 hours old. Each call of send() needs "
                                "its own deadline and waits.")
@@ -372,8 +371,8 @@ QString explanationFromHistory(const ProgramFailure &failure, const QString &exp
     const QString line = QString::number(write->statement.source.value_or(SourceLine()).line),
                   sql = inOneLine(write->statement.text.simplified(), kLongestSql);
     return fault == ProgramFault::MissingEffect
-               ? explanation + u' ' +
-                     ProgramText::tr("The write at line %1 was committed, and later passes skip the email: %2").arg(line, sql)
+               ? ProgramText::tr("The write at line %1 was committed, and later passes skip the email: “%2”.").arg(line, sql) +
+                     u' ' + explanation
                : ProgramText::tr("The write at line %1 was committed, but later passes still select the email: %2")
                      .arg(line, sql);
 }
@@ -389,7 +388,8 @@ ServiceFailureText serviceFailureText(const Violation &violation, const Assignme
 ServiceFailureText serviceFailureText(const ProgramFailure &failure, const QString &cause)
 {
     ServiceFailureText text = ServiceFailureWriter(failure.violation, *failure.assignment, exchangesOf(failure.steps), cause,
-                                                   failure.steps.constLast().result.contents.effects)
+                                                   failure.steps.constLast().result.contents.effects,
+                                                   failure.cause().step.isFault())
                                   .text();
     text.explanation = explanationFromHistory(failure, text.explanation);
     if (failure.violation.fault != ProgramFault::NoReturn)

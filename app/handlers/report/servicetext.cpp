@@ -92,7 +92,9 @@ QStringList serviceFaultLines(const ServiceFault &fault)
         lines << ProgramText::tr("Call %1 to the service is lost.").arg(ordinal(fault.lostCall + 1));
     if (fault.lostReply >= 0)
         lines << ProgramText::tr("The reply to call %1 is lost.").arg(ordinal(fault.lostReply + 1));
-    if (fault.downSeconds == ServiceFault::forever)
+    if (fault.losesOnlyReplies)
+        lines << ProgramText::tr("For %1 s, every reply of the service is lost.").arg(fault.downSeconds);
+    else if (fault.downSeconds == ServiceFault::forever)
         lines << ProgramText::tr("The service is down.");
     else if (fault.downSeconds > 0)
         lines << ProgramText::tr("The service is down for %1 s.").arg(fault.downSeconds);
@@ -103,6 +105,8 @@ QStringList serviceFaultLines(const ServiceFault &fault)
 
 QString serviceFaultPhrase(const ServiceFault &fault)
 {
+    if (fault.losesOnlyReplies)
+        return ProgramText::tr("A series of lost replies");
     return fault.downSeconds > 0 ? ProgramText::tr("An outage")
            : fault.lostCall >= 0 ? ProgramText::tr("A lost call")
                                  : ProgramText::tr("A lost reply");

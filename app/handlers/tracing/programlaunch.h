@@ -26,7 +26,7 @@ public:
     /// After callSubmitFunction() has returned true: the statements that the call leaves out. Runs none of the script. Blocks.
     Result<QList<SkippedStatement>> skippedStatements() const;
     /// After installRunner(), makes the runner call a function of the script, with this function of the module `services`. The
-    /// arguments of commandFor() then begin with the script's function and the number of times to call it.
+    /// arguments of commandFor() then begin with the script's function and the options in runner/assignment.py.
     void callFunctionsWith(const QString &service);
     /// Fills in the tracer, the arguments and the environment.
     TracedCommand commandFor(TracerKind tracer, const QStringList &arguments) const;

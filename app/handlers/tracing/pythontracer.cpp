@@ -272,6 +272,8 @@ void PythonTracer::handleNote(const RunnerMessage &message)
         m_recorder.note(TraceEntry::Kind::CaughtError, QString::fromUtf8(message.data), message.source);
     } else if (message.kind == "rows") {
         m_recorder.noteRows(message.first, QString::fromUtf8(message.data).split(u'\n', Qt::SkipEmptyParts));
+    } else if (message.kind == "changed") {
+        m_recorder.noteChanges(message.first, message.second);
     } else if (message.kind == "returned" && message.source) {
         m_recorder.noteReturn(QString::fromUtf8(message.data), *message.source);
     } else if (message.kind == "served") {

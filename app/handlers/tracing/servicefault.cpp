@@ -14,7 +14,7 @@ SyscallAction ServiceFaultInjector::nextAction()
     if (!isDown && call != m_fault.lostCall && call != m_fault.lostReply)
         return SyscallAction::Allow;
     m_clock.advance(m_fault.timeoutSeconds * kSecondUs);
-    return call == m_fault.lostReply ? SyscallAction::LoseReply : SyscallAction::Drop;
+    return call == m_fault.lostReply || m_fault.losesOnlyReplies ? SyscallAction::LoseReply : SyscallAction::Drop;
 }
 
 } // namespace retrylab

@@ -11,8 +11,9 @@ struct ServiceFault
 
     int lostCall = -1;
     int lostReply = -1;
-    int downSeconds = 0;    ///< From the first call on, no call arrives for this long, except `lostReply`.
-    int timeoutSeconds = 1; ///< How long a call takes to time out.
+    int downSeconds = 0;           ///< From the first call on, no call arrives for this long, except `lostReply`.
+    int timeoutSeconds = 1;        ///< How long a call takes to time out.
+    bool losesOnlyReplies = false; ///< During `downSeconds`, the calls do arrive.
 };
 
 /// Injects a ServiceFault into one run.

@@ -133,7 +133,8 @@ struct TraceEntry
     std::optional<ServiceCall> service = {};
     /// All rows that the open transaction sees. Each begins with the name of its table.
     std::optional<QList<QStringList>> visibleRows = {};
-    qint64 timeUs = 0; ///< Output: the simulated time. Sleep: its length.
+    qint64 changedRows = 0; ///< Statement: how many rows it inserted, updated or deleted, if that is known.
+    qint64 timeUs = 0;      ///< Output: the simulated time. Sleep: its length.
 };
 
 /// How a traced run ended.

@@ -92,12 +92,25 @@ void TraceRecorder::noteUncommitted(const std::optional<QList<QStringList>> &row
         append(TraceEntry::Kind::Uncommitted, {}, {}).visibleRows = rows;
 }
 
-void TraceRecorder::noteRows(qint64 statement, const QStringList &rows)
+TraceEntry *TraceRecorder::statementAt(qint64 statement)
 {
     for (TraceEntry &entry : m_entries) {
         if (entry.kind == TraceEntry::Kind::Statement && statement-- == 0)
-            entry.rows = entry.rows.value_or(QStringList()) + rows;
+            return &entry;
     }
+    return nullptr;
+}
+
+void TraceRecorder::noteRows(qint64 statement, const QStringList &rows)
+{
+    if (TraceEntry *entry = statementAt(statement))
+        entry->rows = entry->rows.value_or(QStringList()) + rows;
+}
+
+void TraceRecorder::noteChanges(qint64 statement, qint64 rows)
+{
+    if (TraceEntry *entry = statementAt(statement))
+        entry->changedRows = rows;
 }
 
 void TraceRecorder::noteReturn(const QString &text, const SourceLine &source)

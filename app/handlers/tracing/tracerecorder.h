@@ -19,12 +19,16 @@ public:
     void noteUncommitted(const std::optional<QList<QStringList>> &rows);
     /// `statement` counts the Statement entries from 0.
     void noteRows(qint64 statement, const QStringList &rows);
+    void noteChanges(qint64 statement, qint64 rows);
     /// A function has returned this text, which may be printed later.
     void noteReturn(const QString &text, const SourceLine &source);
     const QList<TraceEntry> &entries() const { return m_entries; }
 
 private:
     TraceEntry &append(TraceEntry::Kind kind, const QString &text, const std::optional<SourceLine> &source);
+
+    /// Null if the trace was cut off before it.
+    TraceEntry *statementAt(qint64 statement);
 
     QString m_folder;
     QList<TraceEntry> m_entries;

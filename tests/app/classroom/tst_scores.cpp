@@ -1,3 +1,4 @@
+#include "classroom/grading/classgrades.h"
 #include "classroom/grading/feedbackpage.h"
 #include "classroom/grading/gradesheet.h"
 #include "classroom/grading/gradestore.h"
@@ -8,13 +9,10 @@
 #include "support/labtest.h"
 #include "support/programtest.h"
 #include "support/sample.h"
-#include "support/stagesolution.h"
+#include "support/scoredprograms.h"
 #include "support/terminal.h"
 
 #include <QDirIterator>
-#include <QJsonArray>
-#include <QJsonDocument>
-#include <QJsonObject>
 
 using namespace retrylab;
 
@@ -91,11 +89,16 @@ private Q_SLOTS:
             QVERIFY(store.writeResult(submission, outboxRecord("PPFPF", isPartial), {.givesPartialCredit = isPartial}));
             QCOMPARE(stored().settings.givesPartialCredit, isPartial);
             QCOMPARE(resultOf(stored().record), isPartial ? "0.6 graded" : "0 graded");
+            QCOMPARE(stored().record.checkerRevision, kCheckerRevision);
         }
         const QString path = QDirIterator(folder.path(), {"*-result.json"}, QDir::Files, QDirIterator::Subdirectories).next();
         QVERIFY(writeWhole(path, R"({"version": 1, "status": "graded", "stages": ["passed"], "strict": true, "atRisk": false})"));
         QVERIFY(!stored().settings.givesPartialCredit);
         QCOMPARE(resultOf(stored().record), "1 graded");
+        const ClassGrades grades{
+            .rows = {{submission, stored().record}, {submission, outboxRecord("PPPPP", false)}, {submission}}};
+        QCOMPARE(grades.outdatedResults(), 1);
+        QCOMPARE(grades.rowsToGrade(grades.settings), QList<qsizetype>{2}); // Continuing leaves the stored scores alone.
         const Sheet sheet = gradeSheet({stored().record}, outboxAssignment());
         QCOMPARE(sheet.rows.constFirst().size(), sheet.columns.size());
         QVERIFY(feedbackPage(stored().record).contains("Outbox</th><td class=\"passed\">"));
@@ -130,19 +133,8 @@ private Q_SLOTS:
         QTest::addColumn<QString>("result");
         Sample sample = Sample::of({"outbox: queues after COMMIT", "payment: a timeout is a success", "client: five attempts",
                                     "handler: no transaction", "repair: drops the payload comparison"});
-        const QJsonArray entries = QJsonDocument::fromJson(bytesOfFile(kTestPrograms + "scores.json")).array();
-        for (const auto &value : entries) {
-            const QJsonObject entry = value.toObject();
-            const QString id = entry["assignment"].toString(), name = id + ": " + entry["name"].toString();
-            QString code = id == "handler" ? codeAfterHints(5) : solutionOf(assignmentWithId(id).stages().constFirst());
-            const QJsonArray edits = entry["edits"].toArray();
-            for (const auto &edit : edits) {
-                if (!code.contains(edit[0].toString()))
-                    qFatal("%s: the solution lacks %s", qPrintable(name), qPrintable(edit[0].toString()));
-                code.replace(edit[0].toString(), edit[1].toString());
-            }
-            sample.newRow(name) << id << code << entry["result"].toString();
-        }
+        for (const ScoredProgram &program : scoredPrograms())
+            sample.newRow(program.name) << program.assignment << program.code << program.result;
         for (const Assignment *one : assignments())
             sample.newRow(one->id + ": the starter") << one->id << starterCode(*one) << QString("0 graded");
     }

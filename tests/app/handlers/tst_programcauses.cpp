@@ -106,7 +106,7 @@ private Q_SLOTS:
         row("identity for equality", edited({"old[0] == payload", "old[0] is payload"}), {}, "compared with == or !=", "hash");
         row("randomised hash",
             edited({"old[0] == payload", "old[0] == str(hash(payload))", "rid, payload, job)", "rid, hash(payload), job)"}), {},
-            "A hash of the payload", "!=");
+            "calls hash()", "!=");
         row("reply before the commit", edited({"db.execute(\"COMMIT\")  #", "print('NEW', job); db.commit(); sys.exit()  #"}),
             {ProgramCheck::Kill}, "Line 19 prints the reply while the transaction is still open", "roll back");
         row("generated request ID", first("rid = rid or __import__('uuid').uuid4().hex"), {ProgramCheck::SpecialText},

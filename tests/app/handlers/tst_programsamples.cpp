@@ -15,6 +15,9 @@ class TestProgramSamples : public QObject
     static QString firstFailureOf(const QString &file)
     {
         const QHash<QString, QString> firstFailure{{"concatenated-key", "similar-keys"},
+                                                   {"column-index", "replay"},
+                                                   {"header-probe", "race-payload"},
+                                                   {"max-id", "race-other-id"},
                                                    {"dedup-by-payload", "other-id"},
                                                    {"deletes-on-conflict", "other-payload"},
                                                    {"id-off-by-one", "first"},
@@ -75,12 +78,20 @@ class TestProgramSamples : public QObject
     static void addRows(Sample &&sample)
     {
         QTest::addColumn<QString>("check");
-        for (const QString &file : QDir(kTestPrograms + "samples").entryList(QDir::Files))
+        for (const QString &file : QDir(kTestPrograms + "samples").entryList(QDir::Files)) {
+#ifdef Q_OS_WIN
+            if (file == "wrong-header-probe.py") // Only POSIX locks end when another handle is closed.
+                continue;
+#endif
             sample.newRow(file) << firstFailureOf(file);
+        }
     }
 
 private Q_SLOTS:
-    void decisiveChecks_data() { addRows(Sample::everyNth(3)); }
+    void decisiveChecks_data()
+    {
+        addRows(Sample::everyNth(3));
+    }
     SLOW EXHAUSTIVE void decisiveChecks()
     {
         QFETCH(const QString, check);

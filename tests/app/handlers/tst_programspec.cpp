@@ -2,6 +2,7 @@
 #include "course/lessons/lessonreader.h"
 #include "handlers/assignments/assignments.h"
 #include "handlers/checks/historyshrinker.h"
+#include "handlers/report/diagnosis.h"
 #include "handlers/checks/programreport.h"
 #include "handlers/checks/programstage.h"
 #include "handlers/checks/specification.h"
@@ -131,7 +132,7 @@ private Q_SLOTS:
             for (int fault = 0; fault <= int(ProgramFault::WrongJob); ++fault) {
                 for (int kind = 0; kind <= int(ProgramStep::Kind::TimeZone); ++kind) {
                     const ProgramStep step{.kind = ProgramStep::Kind(kind), .cut = std::make_shared<const PowerCutFinding>()};
-                    lessons << ProgramFailure{check, {ProgramFault(fault)}, {{step, {}, {.runs = {ProgramRun()}}}}}.lesson();
+                    lessons << diagnosisOf({check, {ProgramFault(fault)}, {{step, {}, {.runs = {ProgramRun()}}}}}).lesson;
                 }
             }
         }
@@ -167,7 +168,7 @@ private Q_SLOTS:
                         const ProgramStep step{.kind = kind};
                         ProgramFailure failure{check, {ProgramFault(fault)}, {{step, {}, {.runs = {ProgramRun()}}}}};
                         failure.assignment = &assignment;
-                        const QString lesson = failure.lesson();
+                        const QString lesson = diagnosisOf(failure).lesson;
                         QVERIFY2(lesson.isEmpty() || taught.contains(lesson), qPrintable(item.id + ": " + lesson));
                         citations += lesson.isEmpty() ? 0 : 1;
                     }

@@ -47,6 +47,12 @@ class TestProgramWarnings : public QObject
         add("a hash of the time", "other-orders", "clock-key",
             {key, "__import__('hashlib').md5(str(time.time()).encode()).hexdigest()"});
         add("eight digits of a UUID", "other-orders", "short-key", {key, "uuid.uuid4().hex[:8]"});
+        const QString clock = "time.monotonic()", imports = "import datetime, logging\ndef send";
+        add("a monotonic deadline", "deadline", "", {});
+        add("time.time()", "deadline", "wall-clock-deadline", {clock, "time.time()"});
+        add("datetime.now()", "deadline", "wall-clock-deadline",
+            {clock, "datetime.datetime.now().timestamp()", "def send", imports});
+        add("the wall clock in a log", "deadline", "", {sleep, "logging.warning(time.time()); " + sleep, "def send", imports});
         add("the hints' waits", "backoff", "", {});
         add("jitter from the key", "backoff", "", {sleep, "time.sleep(wait + key.int % 1000 / 1000)"});
         add("no jitter", "backoff", "no-jitter", {sleep, "time.sleep(wait)"});
@@ -68,6 +74,10 @@ class TestProgramWarnings : public QObject
         const QString hash = "__import__('hashlib').sha256(repr((scope, rid)).encode()).hexdigest()";
         addProgram("a hash", Payment, "other-keys", "", {key, hash});
         addProgram("a short hash", Payment, "other-keys", "short-key", {key, hash + "[:6]"});
+        addProgram("a hash modulo a billion", Payment, "other-keys", "short-key", {key, "int(" + hash + ", 16) % 10**9"});
+        addProgram("retention on the wall clock", Payment, "timeout", "",
+                   {"        old = ",
+                    "        db.execute('DELETE FROM requests WHERE ? < 0', (__import__('time').time(),))\n        old = "});
         addProgram("a call in the transaction", Payment, "other-keys", "call-holds-write-lock", chargingUnderLock());
         addProgram("one email in a pass", Outbox, "other-keys", "relay-falls-behind", {query, "WHERE sent=0 LIMIT 1\""});
         addProgram("one batch in a pass", Outbox, "other-keys", "relay-falls-behind", {query, "WHERE sent=0 LIMIT 10\""});

@@ -24,12 +24,13 @@
 namespace retrylab {
 
 ClassProgramsView::ClassProgramsView(const QString &download, const ClassGrades &grades, QWidget *parent)
-    : QWidget(parent), m_session(download, grades), m_status(new QLabel), m_grade(new QPushButton),
+    : QWidget(parent), m_session(download, grades), m_status(new QLabel), m_grade(new QPushButton), m_testAgain(new QPushButton),
       m_exportTable(new QPushButton), m_savePages(new QPushButton), m_fillGradebook(new QPushButton),
       m_progress(new QProgressBar), m_settings(new GradeSettingsBar({m_grade, m_progress})),
       m_table(new GradeTable(m_session.grades())), m_review(new ReviewPane)
 {
     m_grade->setObjectName(QStringLiteral("gradePrograms"));
+    m_testAgain->setObjectName(QStringLiteral("testEveryoneAgain"));
     m_exportTable->setObjectName(QStringLiteral("exportGrades"));
     m_savePages->setObjectName(QStringLiteral("saveFeedback"));
     m_fillGradebook->setObjectName(QStringLiteral("fillGradebook"));
@@ -37,12 +38,14 @@ ClassProgramsView::ClassProgramsView(const QString &download, const ClassGrades 
     m_status->setTextFormat(Qt::PlainText);
     m_status->setWordWrap(true);
     m_progress->setTextVisible(false);
-    for (QPushButton *button : {m_grade, m_exportTable, m_savePages, m_fillGradebook})
+    for (QPushButton *button : {m_grade, m_testAgain, m_exportTable, m_savePages, m_fillGradebook})
         button->setAutoDefault(false);
     createLayout();
     connectSession();
     connect(m_grade, &QPushButton::clicked, this,
             [this] { m_session.state() == GradingSession::State::Grading ? m_session.cancel() : gradeClass(); });
+    connect(m_testAgain, &QPushButton::clicked, this,
+            [this] { confirmGrading(m_settings->settings(), m_session.grades().allRows()); });
     connect(m_settings, &GradeSettingsBar::returnPressed, this, &ClassProgramsView::gradeClass);
     connect(&m_review->submission(), &SubmissionView::gradingRequested, this,
             [this] { confirmGrading(m_session.grades().settings, {m_table->currentRow()}); });
@@ -81,7 +84,7 @@ void ClassProgramsView::createLayout()
     results->setSizes({130, 450});
     auto *exports = new QHBoxLayout;
     exports->addWidget(m_status, 1);
-    for (QPushButton *button : {m_exportTable, m_savePages, m_fillGradebook})
+    for (QPushButton *button : {m_testAgain, m_exportTable, m_savePages, m_fillGradebook})
         exports->addWidget(button);
     auto *layout = new QVBoxLayout(this);
     layout->addWidget(m_settings);
@@ -226,6 +229,8 @@ QString ClassProgramsView::statusText() const
     QStringList lines{gradingTotalsText(records, grades.rows.size())};
     if (const auto conflicts = std::ranges::count_if(records, &GradeRecord::hasConflictingEdit); conflicts > 0)
         lines << tr("Submissions with conflicting reviews: %1").arg(conflicts);
+    if (const qsizetype outdated = grades.outdatedResults(); isIdle && outdated > 0)
+        lines << tr("Results from an earlier version of the checker: %1. Their scores stay until you test again.").arg(outdated);
     if (isIdle && m_settings->settings() != grades.settings)
         lines << tr("These grades are for the previous settings. Grade again to apply the new ones.");
     if (isIdle && !m_pagesMessage.isEmpty())
@@ -246,6 +251,7 @@ void ClassProgramsView::updateControls()
     const bool isGrading = m_session.state() == GradingSession::State::Grading;
     const bool canExport = isIdle && !grades.records().isEmpty();
     m_settings->setEditable(isIdle);
+    m_testAgain->setVisible(isIdle && grades.outdatedResults() > 0);
     m_exportTable->setEnabled(canExport);
     m_savePages->setEnabled(canExport);
     m_fillGradebook->setEnabled(canExport && !m_areNamesHidden);
@@ -271,6 +277,7 @@ void ClassProgramsView::changeEvent(QEvent *event)
 
 void ClassProgramsView::retranslate()
 {
+    m_testAgain->setText(tr("Test everyone again…"));
     m_exportTable->setText(tr("Export CSV…"));
     m_savePages->setText(tr("Save feedback pages…"));
     m_fillGradebook->setText(tr("Fill in gradebook…"));

@@ -57,7 +57,7 @@ private:
     Export m_pages = Export::None, m_gradebook = Export::None;
     QString m_pagesMessage; ///< The result of saving the pages, until a grade changes.
     QLabel *m_status;
-    QPushButton *m_grade, *m_exportTable, *m_savePages, *m_fillGradebook;
+    QPushButton *m_grade, *m_testAgain, *m_exportTable, *m_savePages, *m_fillGradebook;
     QProgressBar *m_progress;
     GradeSettingsBar *m_settings;
     GradeTable *m_table;

@@ -49,6 +49,7 @@ private:
     RunViewer m_viewer{"playbackPosition"};
     QLabel *m_caption;
     std::optional<HandlerTest> m_test;
+    std::optional<SourceLine> m_cause;
     QList<ExecutedStep> m_steps;
     std::shared_ptr<const Playback> m_playback; ///< Null until the tables have been read.
     BackgroundTask m_task{QStringLiteral("playback")};

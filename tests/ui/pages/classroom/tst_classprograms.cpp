@@ -119,6 +119,26 @@ class TestClassPrograms : public QObject
     }
 
 private Q_SLOTS:
+    void resultsOfAnEarlierCheckerStayUntilTheyAreTestedAgain()
+    {
+        open({{"ada.py", "if"}});
+        const Submission submission = find<ClassProgramsView>()->session().grades().rows.at(0).submission;
+        GradeRecord old = emptyRecord(submission, handlerAssignment());
+        old.stages.fill(CheckResult::Status::Passed, old.maxScore());
+        old.checkerRevision = 0;
+        QVERIFY(GradeStore(handlerAssignment()).writeResult(submission, old, {}));
+        open({{"ada.py", "if"}});
+        const auto score = [this] { return find<ClassProgramsView>()->session().grades().records().value(0).score(); };
+        QVERIFY2(status().contains("earlier version of the checker: 1"), qPrintable(status()));
+        QCOMPARE(score(), 5.0);
+        QVERIFY(!find<QPushButton>("testEveryoneAgain")->isHidden());
+        find<QPushButton>("testEveryoneAgain")->click();
+        click("confirmGrading");
+        QTRY_COMPARE(score(), 0.0);
+        waitForGrades();
+        QVERIFY(!status().contains("earlier version") && find<QPushButton>("testEveryoneAgain")->isHidden());
+    }
+
     void init()
     {
         Language::use("en");

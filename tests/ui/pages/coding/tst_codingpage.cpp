@@ -514,8 +514,8 @@ private Q_SLOTS:
         const int record = statementLine("INTO requests"), job = statementLine("INTO jobs");
         QCOMPARE(title(), QString("A crash before line %1 creates a duplicate job.").arg(record));
         QVERIFY2(detail().contains(QString("Line %1 had already committed").arg(job)), qPrintable(detail()));
-        const LineMark kill{record, LineMark::Kind::Fault, QString("✕ killed before line %1").arg(record), false, true};
-        QTRY_COMPARE(editor().marks(), QList{kill});
+        const LineMark kill{record, LineMark::Kind::Current, QString("✕ killed before line %1").arg(record), false, true};
+        QTRY_COMPARE(editor().marks(), (QList<LineMark>{{job, LineMark::Kind::Fault, "✕ the cause"}, kill}));
         QCOMPARE(find<QPushButton>("stage2")->text(), "✓ 2 Conflict");
         QCOMPARE(rowCounts(), "2 1");
         QCOMPARE(trace().rows().value(trace().rowWith("killed")).line, record);
@@ -609,6 +609,8 @@ private Q_SLOTS:
         QVERIFY2(detail().contains("rolls back the last commit") && detail().contains("misspells"), qPrintable(detail()));
         QTRY_VERIFY(find<QSlider>("playbackPosition")->isVisible());
         QCOMPARE(rowCounts(), "0 0");
+        QCOMPARE(editor().marks().value(0), (LineMark{statementLine("syncronous"), LineMark::Kind::Fault, "✕ the cause"}));
+        QCOMPARE(std::ranges::count(editor().marks(), LineMark::Kind::Fault, &LineMark::kind), 1);
         keepPicture("power-full");
         testCode(codeAfterHints(5));
         QVERIFY2(detail().contains("synchronous=EXTRA, journal_mode=DELETE"), qPrintable(detail()));
@@ -673,7 +675,7 @@ private Q_SLOTS:
         QCOMPARE(status(ProgramCheck::Replay), "✓ passed");
         QCOMPARE(status(ProgramCheck::Random), "– not run");
         QCOMPARE(editor("ownSource").code(), stored(source));
-        QTRY_COMPARE(editor("ownSource").marks().size(), 1);
+        QTRY_COMPARE(editor("ownSource").marks().size(), 2); // The cause and the kill.
         QVERIFY(QSettings().value("ownProgram").toString().endsWith("each-alone"));
         click("showChecks");
         keepPicture("own");

@@ -126,4 +126,18 @@ QList<LineMark> playbackMarks(const Playback &playback, int position, const QStr
     return running + faults;
 }
 
+QList<LineMark> withCauseMark(QList<LineMark> marks, int line)
+{
+    const auto own = std::ranges::find_if(marks, [line](const LineMark &one) {
+        return one.line == line && one.kind == LineMark::Kind::Fault && !one.precedesLine;
+    });
+    const LineMark cause = own != marks.end()
+                               ? marks.takeAt(own - marks.begin())
+                               : LineMark{line, LineMark::Kind::Fault, QStringLiteral("✕ ") + PlaybackMarkText::tr("the cause")};
+    for (LineMark &mark : marks)
+        mark.kind = mark.kind == LineMark::Kind::Fault ? LineMark::Kind::Current : mark.kind;
+    marks.prepend(cause);
+    return marks;
+}
+
 } // namespace retrylab

@@ -33,12 +33,15 @@ class UntracedOrder:
 
 
 class Network:
-    def __init__(self, channel: Channel, vfs: VfsHooks, service: str) -> None:
+    def __init__(self, channel: Channel, vfs: VfsHooks, clock: Clock, service: str) -> None:
         self._channel = channel
         self._vfs = vfs
+        self._clock = clock
         self._service = service
+        self._calls = 0
         self._lock = _thread.allocate_lock()
         self.is_open = False
+        self.sets_clock_back = False
         self.order = 1
         self.untraced: UntracedOrder | None = None  # The current order, unless it is traced.
         self.earlier: dict[str, UntracedOrder] = {}  # By key.
@@ -72,6 +75,9 @@ class Network:
     def _send_traced(self, order: int, scope: str, payload: str, key: str | None, line: Line) -> tuple[str, int]:
         start_us = self._channel.offset_us
         action = self._channel.call("service", _LEDGER, location=line)
+        self._calls += 1
+        if self.sets_clock_back and self._calls == 2:  # Some clients set their deadline only after the first timeout.
+            self._clock.setback_us = _HOUR_US
         now = start_us / 1e6
         outcome, number = ("dropped", 0) if action == DROP else services._serve(self._service, scope, payload, key, now)
         fields = [self._service, outcome, str(number), str(int(action == LOSE_REPLY)), str(self._vfs.blocking_lock()), str(order),
@@ -103,10 +109,11 @@ def _place_untraced(count: int, place: Callable[[], tuple[object, Line]], networ
 def call_entry_point(channel: Channel, vfs: VfsHooks, probes: Probes, clock: Clock, folder: str, is_interactive: bool) -> None:
     """Only return values are sent as output. What the program prints goes to standard error.
 
-    The arguments `repeats` and `idle_hours` are described in ProgramStep.
+    The arguments `repeats`, `idle_hours` and `sets_clock_back` are described in ProgramStep. The name "keys" starts a KeySearch.
     """
-    path, service, name, repeats, idle_hours, *arguments = sys.argv
-    network = Network(channel, vfs, service)
+    path, service, name, repeats, idle_hours, sets_clock_back, *arguments = sys.argv
+    network = Network(channel, vfs, clock, service)
+    network.sets_clock_back = sets_clock_back == "1"
     network.install(folder)
     sys.stdout = sys.stderr
     if name == "send" and not is_interactive:
@@ -114,6 +121,13 @@ def call_entry_point(channel: Channel, vfs: VfsHooks, probes: Probes, clock: Clo
         ledger = os.path.join(folder, _LEDGER)  # It grows with each job, so no two orders of a history have the same seed.
         seed_randomness(ascii((os.path.getsize(ledger), repeats, idle_hours, arguments)))
     module = import_script(path, parse(path), [])
+    if name == "keys":
+        from .keysearch import KeySearch
+        database, payload, *texts = arguments
+        clock.skips_sleeps = True
+        search = KeySearch(channel, module, database, payload, has_relay=service == "mail")
+        network.report_result(search.run(list(zip(texts[::2], texts[1::2]))), None)
+        return
     if not callable(getattr(module, name, None)):
         raise NameError(f"the file does not define {name}()")
     network.is_open = probes.tracks_returns = True

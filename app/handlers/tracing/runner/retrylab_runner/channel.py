@@ -57,6 +57,7 @@ class Channel:
         self._has_clock_moved = False
         self.offset_us = 0
         self.last_call = ""
+        self.calls = 0
 
     def read_request(self) -> list[str]:
         """The first line from Retry Lab: the clock's offset, then tab-separated hexadecimal texts."""
@@ -141,6 +142,7 @@ class Channel:
                     gc.enable()
         self.offset_us = max(self.offset_us, int(offset))
         self.last_call = kind
+        self.calls += 1
         return action
 
     def flush(self) -> None:

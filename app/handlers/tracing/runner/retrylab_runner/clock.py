@@ -33,10 +33,11 @@ class Clock:
         self._epoch_ns = epoch_us * 1000
         self._unhooked_waits = dict(_TIMED_WAITS)
         self.extra_us = 0  # Time that has passed only for the program.
+        self.setback_us = 0  # Of the wall clock only.
         self.skips_sleeps = False
 
     def now_ns(self) -> int:
-        return self._epoch_ns + self._read_ns()
+        return self._epoch_ns + self._read_ns() - self.setback_us * 1000
 
     def now(self) -> float:
         return self.now_ns() / 1e9

@@ -130,13 +130,16 @@ class StatementHooks:
         return getattr(self._connection_class.cursor(connection), real.__name__)(*args)
 
     def _execute(self, real: Callable[..., Any], cursor: sqlite3.Cursor, /, *args: Any, **keywords: Any) -> Any:
-        if args and isinstance(args[0], str) and _is_write(args[0]):
+        is_write = bool(args) and isinstance(args[0], str) and _is_write(args[0])
+        if is_write:
             self._writes += 1
             self._channel.note("writestatement")
             if self._writes - 1 == self._failing_write:
                 real = self._fail
         result = self._call(real, cursor, *args, **keywords)
         self._queries[id(cursor)] = self._statements - 1, 0
+        if is_write:
+            self._channel.note("changed", first=self._statements - 1, second=max(cursor.rowcount, 0))
         return result
 
     def _fail(self, sql: str, *_parameters: object) -> None:

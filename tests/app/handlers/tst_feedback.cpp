@@ -1,0 +1,173 @@
+#include "handlers/report/diagnosis.h"
+#include "handlers/report/failureheadline.h"
+#include "support/labtest.h"
+#include "support/mutants.h"
+#include "support/scoredprograms.h"
+#include "support/solutiontest.h"
+
+#include <QDir>
+
+using namespace retrylab;
+
+/// Feedback names the cause of a failure, or says nothing about it. The oracle is tests/programs/causes.txt.
+class TestFeedback : public QObject
+{
+    Q_OBJECT
+
+    enum Column { Program, Check, Mistake, Cause, Line, Lesson, ColumnCount };
+
+    static QList<QStringList> knownMistakes()
+    {
+        static const QRegularExpression separator(R"( \|(?= |$))");
+        QList<QStringList> rows;
+        for (const QString &line : QString::fromUtf8(bytesOfFile(kTestPrograms + "causes.txt")).split(u'\n')) {
+            if (line.isEmpty() || line.startsWith(u'#'))
+                continue;
+            QStringList cells = line.split(separator);
+            if (cells.size() != ColumnCount)
+                qFatal("malformed: %s", qPrintable(line));
+            for (QString &cell : cells)
+                cell = cell.trimmed();
+            rows << cells;
+        }
+        return rows;
+    }
+
+    static std::pair<QString, const Assignment *> programNamed(const QString &name)
+    {
+        if (name.startsWith("wrong-outbox") || name.startsWith("wrong-payment"))
+            return {bytesOfFile(kTestPrograms + "assignments/" + name), &assignmentWithId(name.section(u'-', 1, 1))};
+        if (name.endsWith(".py"))
+            return {bytesOfFile(kTestPrograms + "samples/" + name), &handlerAssignment()};
+        for (const ScoredProgram &program : scoredPrograms()) {
+            if (program.name == name)
+                return {program.code, &assignmentWithId(program.assignment)};
+        }
+        for (const QJsonObject &mutant : allMutants()) {
+            if (const QTemporaryDir folder; mutantName(mutant) == "submit.py: " + name && !buildMutant(mutant, folder).isEmpty())
+                return {bytesOfFile(folder.filePath("submit.py")), &handlerAssignment()};
+        }
+        qFatal("unknown program: %s", qPrintable(name));
+    }
+
+    static bool isAllowed(const QString &said, QString pattern)
+    {
+        const bool isRequired = pattern.startsWith(u'!');
+        pattern.remove(0, isRequired ? 1 : 0);
+        return said.isEmpty() ? !isRequired : !pattern.isEmpty() && said.contains(QRegularExpression(pattern));
+    }
+
+    static ProgramFailure failureOf(const QString &code, ProgramStage stage, const QString &check)
+    {
+        const QList<ProgramFailure> failures = testOneCheck(code, stage, check).failures();
+        if (failures.isEmpty())
+            qFatal("%s did not fail", qPrintable(check));
+        return failures.constFirst();
+    }
+
+    static QString markedLine(const QString &code, const ProgramFailure &failure)
+    {
+        return code.split(u'\n').value(diagnosisOf(failure).source.value_or(SourceLine()).line - 1);
+    }
+
+private Q_SLOTS:
+    void everyWrongProgramHasAKnownMistake()
+    {
+        QStringList listed, wrong = QDir(kTestPrograms + "samples").entryList({"wrong-*"}) +
+                                    QDir(kTestPrograms + "assignments").entryList({"wrong-*"});
+        for (const QJsonObject &mutant : allMutants()) {
+            if (mutant["program"] == "submit.py" && mutant["fails"] != "")
+                wrong << mutant["name"].toString();
+        }
+        for (const QStringList &row : knownMistakes())
+            listed << row[Program];
+        for (const QString &name : std::as_const(wrong))
+            QVERIFY2(listed.contains(name), qPrintable(name));
+    }
+
+    void feedbackFitsTheMistake_data()
+    {
+        QTest::addColumn<QStringList>("known");
+        Sample sample = Sample::everyNth(7);
+        for (const QStringList &row : knownMistakes())
+            sample.newRow(row[Program]) << row;
+    }
+    SLOW EXHAUSTIVE void feedbackFitsTheMistake()
+    {
+        QFETCH(const QStringList, known);
+#ifdef Q_OS_WIN
+        if (known[Program] == "wrong-header-probe.py")
+            QSKIP("Only POSIX locks end when another handle is closed.");
+#endif
+        const auto [code, assignment] = programNamed(known[Program]);
+        const ProgramReport report = testOneCheck(code, assignment->stages().constLast(), known[Check]);
+        QVERIFY2(!report.failures().isEmpty(), qPrintable(problemsOf(report)));
+        const ProgramFailure failure = report.failures().constFirst();
+        const ProgramDiagnosis diagnosis = diagnosisOf(failure);
+        const QByteArray shown = QStringList{known[Mistake], markedLine(code, failure), problemsOf(report)}.join(u'\n').toUtf8();
+        QVERIFY2(isAllowed(diagnosis.text, known[Cause]), shown);
+        QVERIFY2(isAllowed(markedLine(code, failure), known[Line]), shown);
+        QVERIFY2(isAllowed(diagnosis.lesson, known[Lesson]), shown);
+        QVERIFY2(failureExplanation(failure).startsWith(diagnosis.text), qPrintable(failureExplanation(failure)));
+        QVERIFY2(storyOf(failure).constFirst().startsWith(diagnosis.text), shown);
+    }
+
+    SLOW EXHAUSTIVE void aMisspeltSettingComesFirst()
+    {
+        const HistorySample histories;
+        const QString code = codeAfterHints(4).replace("synchronous=OFF", "syncronous=EXTRA");
+        const ProgramFailure failure = testStage(code, ProgramStage::PowerCut).report.failures().value(0);
+        QVERIFY(!failure.steps.isEmpty());
+        QVERIFY2(failureExplanation(failure).section(u'.', 0, 0).contains("misspells"), qPrintable(failureExplanation(failure)));
+        QVERIFY(markedLine(code, failure).contains("syncronous"));
+    }
+
+    SLOW void anUpdateWithoutWhereComesFirst()
+    {
+        const QString code = editedSolution(ProgramStage::Outbox,
+                                            {"db.execute(\n            \"UPDATE outbox SET sent=1 WHERE id=?\",\n"
+                                             "            (row_id,))",
+                                             "db.execute('UPDATE outbox SET sent=1')"});
+        const ProgramFailure failure = failureOf(code, ProgramStage::Outbox, "relay-kill");
+        QVERIFY2(failureExplanation(failure).startsWith("The write at line"), qPrintable(failureExplanation(failure)));
+        QVERIFY(markedLine(code, failure).contains("UPDATE outbox"));
+    }
+
+    SLOW void aCorrectWriteIsNotBlamedForAnEmailThatWasNeverQueued()
+    {
+        const QString queue = "db.execute(\"INSERT INTO outbox";
+        const QString code = editedSolution(ProgramStage::Outbox, {queue, "job == 1 and " + queue});
+        const ProgramFailure failure = failureOf(code, ProgramStage::Outbox, "other-keys");
+        QVERIFY2(!failureExplanation(failure).contains("UPDATE"), qPrintable(failureExplanation(failure)));
+    }
+
+    SLOW EXHAUSTIVE void aCheckOfAFaultDoesNotRepeatAFailureWithoutOne()
+    {
+        const HistorySample histories({ProgramCheck::EmailPerRequest, ProgramCheck::RelayCrash, ProgramCheck::RelayTimeout});
+        const QTemporaryDir folder;
+        ProgramAttackOptions options = courseOptions(outboxAssignment(),
+                                                     kTestPrograms + "assignments/wrong-outbox-late-binding.py");
+        options.folder = folder.path();
+        const ProgramReport report = attackProgram(options);
+        QVERIFY2(!problemsOf(report).contains("DELETE"), qPrintable(problemsOf(report)));
+        for (const ProgramCheck check : {ProgramCheck::RelayCrash, ProgramCheck::RelayTimeout}) {
+            QCOMPARE(report.resultOf(check).status, CheckResult::Status::NotRun);
+            QCOMPARE(report.resultOf(check).prerequisite, ProgramCheck::EmailPerRequest);
+        }
+    }
+
+    SLOW void aRaceIsToldInTheOrderOfItsTrace()
+    {
+#ifdef Q_OS_WIN
+        QSKIP("Only POSIX locks end when another handle is closed.");
+#endif
+        const QString code = programNamed("wrong-header-probe.py").first;
+        const QString story = storyOf(failureOf(code, ProgramStage::Race, "race-payload")).join(u' ');
+        const QRegularExpression order(
+            "is paused.*has to wait, so the first resumes.*second process’s result.*first process’s result");
+        QVERIFY2(story.contains(order), qPrintable(story));
+    }
+};
+
+RETRYLAB_TEST(TestFeedback)
+#include "tst_feedback.moc"
