@@ -6794,6 +6794,10 @@ email</source>
         <source>after this commit, the email is still selected</source>
         <translation>이 커밋 뒤에도 메일을 조회함</translation>
     </message>
+    <message>
+        <source>the cause</source>
+        <translation>원인</translation>
+    </message>
 </context>
 <context>
     <name>PlaybackRun</name>
@@ -7282,16 +7286,8 @@ email</source>
         <translation>요청 %1</translation>
     </message>
     <message>
-        <source>Meanwhile, a second process handles %1</source>
-        <translation>그동안 두 번째 프로세스가 처리하는 요청: %1</translation>
-    </message>
-    <message>
         <source>The second process’s result: %1</source>
         <translation>두 번째 프로세스의 결과: %1</translation>
-    </message>
-    <message>
-        <source>The first process resumes. Its result: %1</source>
-        <translation>재개된 첫 번째 프로세스의 결과: %1</translation>
     </message>
     <message>
         <source>The program does not finish, and the client times out.</source>
@@ -7770,10 +7766,6 @@ email</source>
         <translation>%1번 줄이 완료 기록 없이 작업만 커밋했기 때문에 재시도가 작업을 또 삽입했습니다.</translation>
     </message>
     <message>
-        <source>Process 2 handled the same request while process 1 was paused, and both inserted a job.</source>
-        <translation>프로세스 1이 멈춘 사이에 프로세스 2가 같은 요청을 처리해서 둘 다 작업을 삽입했습니다.</translation>
-    </message>
-    <message>
         <source>The client already had its reply, so it never retries. Reply only after COMMIT.</source>
         <translation>클라이언트는 이미 응답을 받았으므로 재시도하지 않습니다. COMMIT한 뒤에만 응답하세요.</translation>
     </message>
@@ -8076,10 +8068,6 @@ email</source>
     <message>
         <source>%1, which is not a committed job of this request</source>
         <translation>%1(이 요청의 커밋된 작업이 아님)</translation>
-    </message>
-    <message>
-        <source>A kill cannot leave this state; only writes that were not yet synced can. Check that every transaction runs with PRAGMA synchronous=FULL or EXTRA. SQLite reports no error for a misspelt level.</source>
-        <translation>이 상태는 프로세스 종료로는 생기지 않고, 아직 동기화되지 않은 쓰기 때문에만 생깁니다. 모든 트랜잭션이 PRAGMA synchronous=FULL이나 EXTRA로 실행되는지 확인하세요. 수준 이름의 철자가 틀려도 SQLite는 오류를 내지 않습니다.</translation>
     </message>
     <message>
         <source>Status</source>
@@ -8586,10 +8574,6 @@ email</source>
         <translation>그사이 두 번째 프로세스: %1</translation>
     </message>
     <message>
-        <source>In the first process, before and after the pause:</source>
-        <translation>첫 번째 프로세스(멈추기 전과 후):</translation>
-    </message>
-    <message>
         <source>The relay starts a pass.</source>
         <translation>전달 프로세스가 실행을 시작합니다.</translation>
     </message>
@@ -8792,10 +8776,6 @@ email</source>
     <message>
         <source>no open write transaction during a call</source>
         <translation>호출하는 동안 열린 쓰기 트랜잭션 없음</translation>
-    </message>
-    <message>
-        <source>A slow service would block every request. Commit before each call. Without isolation_level=None, an UPDATE begins a transaction by itself.</source>
-        <translation>서비스가 느리면 모든 요청이 막힙니다. 호출하기 전에 커밋하세요. isolation_level=None이 없으면 UPDATE가 저절로 트랜잭션을 시작합니다.</translation>
     </message>
     <message>
         <source>wrong result</source>
@@ -9074,24 +9054,8 @@ email</source>
         <translation>%1번 줄은 트랜잭션이 아직 열려 있을 때 응답을 출력합니다. 커밋한 뒤에 응답하세요.</translation>
     </message>
     <message>
-        <source>Check the comparison: values are compared with == or !=.</source>
-        <translation>비교하는 부분을 확인하세요. 값은 ==나 !=로 비교합니다.</translation>
-    </message>
-    <message>
-        <source>A hash of the payload must be the same in every process.</source>
-        <translation>요청 내용의 해시는 어느 프로세스에서나 같아야 합니다.</translation>
-    </message>
-    <message>
-        <source>Check what you compare it with.</source>
-        <translation>무엇과 비교하는지 확인하세요.</translation>
-    </message>
-    <message>
         <source>The retry has the same payload, so it is not a conflict.</source>
         <translation>재시도의 요청 내용이 같으므로 충돌이 아닙니다.</translation>
-    </message>
-    <message>
-        <source>An empty scope or request ID must be refused, or used as it is. A generated one differs in the retry.</source>
-        <translation>빈 scope나 요청 번호는 거절하거나 그대로 써야 합니다. 새로 만든 값은 재시도할 때 달라집니다.</translation>
     </message>
     <message>
         <source>Durability rule: strict. Every acknowledged job must survive a power cut.</source>
@@ -9490,10 +9454,6 @@ email</source>
         <translation>주문 %L1건 만에 같은 키가 다시 나왔습니다. 무작위 UUID를 자르지 않고 쓰면 겹치지 않습니다.</translation>
     </message>
     <message>
-        <source>The write at line %1 was committed, and later passes skip the email: %2</source>
-        <translation>%1번 줄의 쓰기가 커밋된 뒤로 전달 프로세스가 이 메일을 건너뜁니다: %2</translation>
-    </message>
-    <message>
         <source>The write at line %1 was committed, but later passes still select the email: %2</source>
         <translation>%1번 줄의 쓰기가 커밋되었는데도 전달 프로세스가 이 메일을 계속 조회합니다: %2</translation>
     </message>
@@ -9564,6 +9524,74 @@ email</source>
     <message>
         <source>The jobs %1 have the same scope and payload, but the service has only %2.</source>
         <translation>작업 %1의 scope와 payload는 같은데, 서비스에는 %2만 있습니다.</translation>
+    </message>
+    <message>
+        <source>Both processes handled the same request, and both inserted a job.</source>
+        <translation>두 프로세스가 같은 요청을 처리해서 둘 다 작업을 삽입했습니다.</translation>
+    </message>
+    <message>
+        <source>A kill cannot leave this state; only writes that were not yet synced can. Check that every transaction runs with PRAGMA synchronous=FULL or EXTRA.</source>
+        <translation>이 상태는 강제 종료로는 생기지 않고, 아직 동기화되지 않은 쓰기 때문에만 생깁니다. 모든 트랜잭션이 PRAGMA synchronous=FULL이나 EXTRA로 실행되는지 확인하세요.</translation>
+    </message>
+    <message>
+        <source>The first process’s result: %1</source>
+        <translation>첫 번째 프로세스의 결과: %1</translation>
+    </message>
+    <message>
+        <source>The first process resumes.</source>
+        <translation>첫 번째 프로세스가 재개됩니다.</translation>
+    </message>
+    <message>
+        <source>The second process has to wait, so the first resumes.</source>
+        <translation>두 번째 프로세스가 기다리는 동안 첫 번째 프로세스가 재개됩니다.</translation>
+    </message>
+    <message>
+        <source>During the second call, the system clock is set back by an hour.</source>
+        <translation>두 번째 호출 도중에 시스템 시계가 한 시간 전으로 되돌아갑니다.</translation>
+    </message>
+    <message>
+        <source>The program fails even without the faults that this check injects.</source>
+        <translation>이 검사가 주입하는 장애가 없어도 프로그램이 실패합니다.</translation>
+    </message>
+    <message>
+        <source>It still replied %1. Exit without a final reply, and the client will retry.</source>
+        <translation>그런데도 최종 응답(%1)을 보냈습니다. 최종 응답 없이 종료하면 클라이언트가 재시도합니다.</translation>
+    </message>
+    <message>
+        <source>Line %1 had already committed the record, but no job, and the retry did not create one.</source>
+        <translation>%1번 줄에서 작업 없이 완료 기록만 이미 커밋했고, 재시도도 작업을 만들지 않았습니다.</translation>
+    </message>
+    <message>
+        <source>Line %1 tests identity with “is”. Values are compared with == or !=.</source>
+        <translation>%1번 줄의 ‘is’는 같은 객체인지를 검사합니다. 값은 ==나 !=로 비교합니다.</translation>
+    </message>
+    <message>
+        <source>Line %1 calls hash(), whose result differs in every process.</source>
+        <translation>%1번 줄에서 호출하는 hash()는 프로세스마다 결과가 다릅니다.</translation>
+    </message>
+    <message>
+        <source>An empty scope or request ID must be refused, or used as it is.</source>
+        <translation>빈 scope나 요청 번호는 거절하거나 그대로 써야 합니다.</translation>
+    </message>
+    <message>
+        <source>A slow service would block every request. Commit before each call.</source>
+        <translation>서비스가 느리면 모든 요청이 막힙니다. 호출하기 전에 커밋하세요.</translation>
+    </message>
+    <message>
+        <source>Without isolation_level=None, a write begins a transaction by itself.</source>
+        <translation>isolation_level=None이 없으면 쓰기 문이 저절로 트랜잭션을 시작합니다.</translation>
+    </message>
+    <message>
+        <source>The write at line %1 was committed, and later passes skip the email: “%2”.</source>
+        <translation>%1번 줄의 쓰기(“%2”)가 커밋된 뒤로 전달 프로세스가 이 메일을 건너뜁니다.</translation>
+    </message>
+    <message>
+        <source>For %1 s, every reply of the service is lost.</source>
+        <translation>%1초 동안 서비스의 응답이 모두 유실됩니다.</translation>
+    </message>
+    <message>
+        <source>A series of lost replies</source>
+        <translation>응답이 잇따라 유실되면</translation>
     </message>
 </context>
 <context>
@@ -13210,6 +13238,14 @@ email</source>
         <source>waits shrink</source>
         <translation>다시 짧아지는 대기 시간</translation>
     </message>
+    <message>
+        <source>deadline on the wall clock</source>
+        <translation>시스템 시계로 잰 기한</translation>
+    </message>
+    <message>
+        <source>When the system clock is set back, the client retries after the server has forgotten its key, which can duplicate the job. Measure the deadline with time.monotonic().</source>
+        <translation>시스템 시계가 과거로 되돌아가면 서버가 키를 잊은 뒤에도 클라이언트가 재시도하므로 작업이 중복될 수 있습니다. 기한은 time.monotonic()으로 재세요.</translation>
+    </message>
 </context>
 <context>
     <name>WebPage</name>
@@ -14152,6 +14188,14 @@ email</source>
     <message>
         <source>The grades could not be saved. Keep this window open while saving is retried. %1</source>
         <translation>채점 결과를 저장하지 못했습니다. 계속 다시 시도하므로 이 창을 열어 두세요. %1</translation>
+    </message>
+    <message>
+        <source>Results from an earlier version of the checker: %1. Their scores stay until you test again.</source>
+        <translation>이전 버전의 검사기로 채점한 결과가 %1건 있습니다. 다시 테스트할 때까지 점수는 그대로 유지됩니다.</translation>
+    </message>
+    <message>
+        <source>Test everyone again…</source>
+        <translation>모두 다시 테스트…</translation>
     </message>
 </context>
 <context>

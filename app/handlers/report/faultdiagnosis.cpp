@@ -17,6 +17,8 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
+const QString kInsertsJob = uR"(INSERT\b[^(]*\bjobs\b)"_s;
+
 /// Each rule looks for one mistake, and returns nothing unless the trace shows it.
 class FaultRules
 {
@@ -194,7 +196,7 @@ private:
     /// The paused process inserted its job on the strength of a lookup that was not in the same transaction.
     Finding staleLookup() const
     {
-        const TraceEntry *insert = lastStatement(m_trace, uR"(INSERT\b[^(]*\bjobs\b)"_s);
+        const TraceEntry *insert = lastStatement(m_trace, kInsertsJob);
         if (!m_step.isRace() || !m_failure.violation.hasExtraJob() || !m_result.call || !insert)
             return std::nullopt;
         QList<TraceEntry> queries = entriesBefore(m_trace, *insert);
@@ -264,6 +266,9 @@ private:
         const bool lacksRecord = jobs > records && m_failure.violation.hasExtraJob();
         const bool lacksJob = records > jobs && (m_fault == ProgramFault::Lost || m_fault == ProgramFault::Half);
         if (!committer || failsAtOnce() || (!lacksRecord && !lacksJob))
+            return std::nullopt;
+        const QList<TraceEntry> committed = entriesBefore(m_trace, *committer) << *committer;
+        if (!lastStatement(committed, lacksRecord ? kInsertsJob : uR"((INSERT|REPLACE)\b[^(]*\brequests\b)"_s))
             return std::nullopt;
         QString text = (lacksRecord
                             ? ProgramText::tr(

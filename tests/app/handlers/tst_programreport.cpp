@@ -90,7 +90,7 @@ private Q_SLOTS:
             edited(kProgramTemplates + "submit.c", "    run(\"BEGIN", "    run(\"PRAGMA journal_mode=OFF\");\n    run(\"BEGIN"));
         QVERIFY2(failureIds(report).startsWith("kill "), qPrintable(failureIds(report)));
         const QString story = storyOf(report.failures().constFirst()).join(u'\n');
-        QVERIFY2(story.contains("killed before this operation: write") && story.contains("“Where did it crash?”") &&
+        QVERIFY2(story.contains("killed before this operation: write") && !story.contains("See the lesson") &&
                      !story.contains("COMMIT"),
                  qPrintable(story));
     }

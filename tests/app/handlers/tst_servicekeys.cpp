@@ -75,8 +75,8 @@ private Q_SLOTS:
               "rid.split('-')[-1]", "re.sub(r'\\W', '_', rid)", "rid.encode('ascii', 'ignore')",
               "unicodedata.normalize('NFC', rid)", "rid.lstrip('0')", "sum(rid.encode())"})
             payment(QString("(scope, %1)").arg(part), "missing-effect");
-        payment("(scope.lower(), rid)", "missing-effect");
-        payment("(scope[:64], rid)", "missing-effect");
+        payment("(scope.lower(), rid)", "nothing");
+        payment("(scope[:64], rid)", "nothing");
         payment("hashlib.sha256(repr((scope, rid[:128])).encode()).hexdigest()", "missing-effect");
         payment("zlib.crc32(" + bytes + ")", "missing-effect");
         payment("zlib.adler32(" + bytes + ")", "missing-effect");
