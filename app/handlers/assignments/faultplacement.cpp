@@ -7,7 +7,7 @@ namespace retrylab {
 
 namespace {
 
-constexpr int kCrashesInSeries = 5, kTimeoutsInSeries = 10;
+constexpr int kCrashesInSeries = 5, kTimeoutsInSeries = 12;
 
 /// A kill after the step's first call has arrived. If the service ignores that call, the last kill that leaves work undone.
 std::optional<ProgramStep> crashAroundCall(HistoryPlanner &planner, const ProgramHistory &prefix, const ProgramStep &step)
@@ -81,10 +81,23 @@ QList<PlannedHistory> repeatedTimeouts(HistoryPlanner &planner, const ProgramHis
                                        const ProgramHistory &suffix, bool includesCrashes)
 {
     const FailureSeries start(planner, prefix, step);
-    if (!includesCrashes)
-        return {FailureSeries(start).loseReplies(kTimeoutsInSeries).followedBy(suffix)};
-    return {FailureSeries(start).crash(1).loseReplies(1).crash(1).followedBy(suffix),
-            FailureSeries(start).loseReplies(kTimeoutsInSeries).crash(1).followedBy(suffix)};
+    QList<PlannedHistory> all{FailureSeries(start).loseReplies(1).crash(includesCrashes ? 1 : 0).followedBy(suffix)};
+    if (includesCrashes)
+        all << FailureSeries(start).crash(1).loseReplies(1).followedBy(suffix);
+
+    // The long series costs a process for each attempt, so it runs only if a search in one process sees the key change.
+    const QString timeout = QStringLiteral("timeout"), crash = QStringLiteral("crash");
+    QStringList failures(kTimeoutsInSeries, timeout);
+    if (includesCrashes)
+        failures << QStringList(kCrashesInSeries, crash) << timeout << crash << timeout;
+    const Request request = planner.request(0, 0, 0);
+    const QStringList search = QStringList{QStringLiteral("changed"), request.scope, request.rid} + failures;
+    if (planner.outputOf({.request = request, .keySearch = search}).trimmed().isEmpty())
+        return all;
+    FailureSeries series = start;
+    for (const QString &failure : std::as_const(failures))
+        failure == crash ? series.crash(1) : series.loseReplies(1);
+    return all << series.followedBy(suffix);
 }
 
 QList<ProgramStep> crashesOf(HistoryPlanner &planner, const ProgramHistory &prefix, const ProgramStep &step)

@@ -19,7 +19,7 @@ QList<ProgramStep> racesOf(HistoryPlanner &planner, const ProgramHistory &prefix
 /// A long series of crashes.
 QList<PlannedHistory> repeatedCrashes(HistoryPlanner &planner, const ProgramHistory &prefix, const ProgramStep &step,
                                       const ProgramHistory &suffix);
-/// A long series of lost replies. With `includesCrashes`, also both orders of lost replies and crashes.
+/// Series of lost replies for the example request. With `includesCrashes`, crashes are mixed in.
 QList<PlannedHistory> repeatedTimeouts(HistoryPlanner &planner, const ProgramHistory &prefix, const ProgramStep &step,
                                        const ProgramHistory &suffix, bool includesCrashes);
 

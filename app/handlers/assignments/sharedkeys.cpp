@@ -23,11 +23,11 @@ ProgramHistory requestsSharingKey(HistoryPlanner &planner)
 {
     const Request example = planner.request(0, 0, 0);
     const QStringList texts = textsThatMayCollide();
-    ProgramStep search{.request = example};
+    ProgramStep search{.request = example, .keySearch = {u"shared"_s}};
     for (const QString &rid : texts)
-        search.keyCandidates << example.scope << rid;
+        search.keySearch << example.scope << rid;
     for (const QString &scope : texts.first(4) + texts.last(2))
-        search.keyCandidates << scope << example.rid;
+        search.keySearch << scope << example.rid;
     const QByteArrayList found = planner.outputOf(search).trimmed().split(' ');
     ProgramHistory pair;
     for (qsizetype i = 0; found.size() == 4 && i < found.size(); i += 2) {

@@ -78,14 +78,14 @@ TracedCommand Assignment::commandFor(const ProgramLaunch &launch, TracerKind tra
 {
     constexpr int kClientSleepSeconds = 3600;
     const Request &request = step.request;
-    const bool searchesKeys = !step.keyCandidates.isEmpty();
+    const bool searchesKeys = !step.keySearch.isEmpty();
     QStringList arguments;
     if (service) {
         arguments << (searchesKeys ? QStringLiteral("keys") : entryPointName(step.entry)) << QString::number(step.repeats)
                   << QString::number(step.idleHours) << QString::number(int(step.setsClockBack));
     }
     if (searchesKeys)
-        arguments << database << request.payload << step.keyCandidates;
+        arguments << database << request.payload << step.keySearch;
     else if (step.entry == EntryPoint::Submit)
         arguments << database << request.scope << request.rid << request.payload;
     else if (step.entry == EntryPoint::Relay)

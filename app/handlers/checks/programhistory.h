@@ -49,8 +49,8 @@ struct ProgramStep
     int repeats = 1;
     int idleHours = 0;          ///< If set, the process has placed an untraced order and then been idle for this long.
     bool setsClockBack = false; ///< During the second call to the service, the wall clock is set back by an hour.
-    /// Scopes and request IDs, alternately. If set, one process searches them for two requests that get the same key.
-    QStringList keyCandidates = {};
+    /// If set, one process runs a search of runner/retrylab_runner/keysearch.py: its name, and then its arguments.
+    QStringList keySearch = {};
     /// The relay runs once an hour, up to this many times. It stops early once its `rule` holds.
     int hourlyRuns = 1;
     EffectRule rule = nullptr; ///< Must hold after this step, in addition to the assignment's invariant.

@@ -17,7 +17,7 @@ QByteArray cacheKeyOf(const ProgramState &state, const ProgramStep &step)
     stream << state.files.files() << state.hours << state.zone << state.elapsedUs << step.hasIdleConnection << int(step.kind)
            << step.point << step.timeouts << step.timedOutLock << int(step.entry) << int(step.rivalEntry) << step.repeats
            << step.idleHours << step.service.lostCall << step.service.lostReply << step.service.downSeconds
-           << step.service.timeoutSeconds << step.service.losesOnlyReplies << step.setsClockBack << step.keyCandidates;
+           << step.service.timeoutSeconds << step.service.losesOnlyReplies << step.setsClockBack << step.keySearch;
     for (const Request &request : {step.request, step.rival})
         stream << request.scope << request.rid << request.payload;
     return QCryptographicHash::hash(bytes, QCryptographicHash::Sha1);

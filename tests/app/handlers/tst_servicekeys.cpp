@@ -122,6 +122,7 @@ private Q_SLOTS:
         payment("log.count('C') // 3", "kill", duplicate);
         payment("'TC' in log", "timeout", duplicate);
         payment("'CT' in log", "timeout", duplicate);
+        payment("log.count('T') > 2 and log.count('C') > 2", "timeout", duplicate);
         payment("'the same'", "timeout", {});
 
         const QString call = "            services.charge(\n                scope, payload, key=repr((scope, rid)))\n";

@@ -109,7 +109,7 @@ def _place_untraced(count: int, place: Callable[[], tuple[object, Line]], networ
 def call_entry_point(channel: Channel, vfs: VfsHooks, probes: Probes, clock: Clock, folder: str, is_interactive: bool) -> None:
     """Only return values are sent as output. What the program prints goes to standard error.
 
-    The arguments `repeats`, `idle_hours` and `sets_clock_back` are described in ProgramStep. The name "keys" starts a KeySearch.
+    The arguments `repeats`, `idle_hours` and `sets_clock_back` are described in ProgramStep. The name "keys" runs search_keys().
     """
     path, service, name, repeats, idle_hours, sets_clock_back, *arguments = sys.argv
     network = Network(channel, vfs, clock, service)
@@ -122,11 +122,8 @@ def call_entry_point(channel: Channel, vfs: VfsHooks, probes: Probes, clock: Clo
         seed_randomness(ascii((os.path.getsize(ledger), repeats, idle_hours, arguments)))
     module = import_script(path, parse(path), [])
     if name == "keys":
-        from .keysearch import KeySearch
-        database, payload, *texts = arguments
-        clock.skips_sleeps = True
-        search = KeySearch(channel, module, database, payload, has_relay=service == "mail")
-        network.report_result(search.run(list(zip(texts[::2], texts[1::2]))), None)
+        from .keysearch import search_keys
+        network.report_result(search_keys(channel, module, service == "mail", *arguments), None)
         return
     if not callable(getattr(module, name, None)):
         raise NameError(f"the file does not define {name}()")

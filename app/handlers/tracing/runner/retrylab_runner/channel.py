@@ -33,6 +33,7 @@ _read, _write, _exit, _sleep = os.read, os.write, os._exit, time.sleep
 _LIBRARY_FOLDERS = (os.path.dirname(os.__file__) + os.sep, os.path.dirname(os.path.dirname(__file__)) + os.sep)
 _DISK_FULL = (errno.ENOSPC, errno.EDQUOT)
 _NOTES_PER_WRITE = 100
+_MOST_MUTED_CALLS = 100_000  # Unlike a time limit, this gives the same result on every computer.
 _SAMPLE_SECONDS = 0.1
 _LONGEST_ERROR = 500
 _REPORTED_FRAMES = 6
@@ -57,7 +58,7 @@ class Channel:
         self._has_clock_moved = False
         self.offset_us = 0
         self.last_call = ""
-        self.calls = 0
+        self.muted_calls: int | None = None  # While it counts, every call is allowed and nothing reaches Retry Lab.
 
     def read_request(self) -> list[str]:
         """The first line from Retry Lab: the clock's offset, then tab-separated hexadecimal texts."""
@@ -109,6 +110,8 @@ class Channel:
 
     def note(self, kind: str, file: str = "", first: int = 0, second: int = 0, text: str = "",
              location: tuple[str, int] | None = None) -> None:
+        if self.muted_calls is not None:
+            return
         self._notes.append(self._message(kind, file, first, second, to_hex(text), location))
         if len(self._notes) >= _NOTES_PER_WRITE:
             self.flush()
@@ -130,6 +133,13 @@ class Channel:
     def call(self, kind: str, file: str = "", first: int = 0, second: int = 0, data: bytes = b"",
              location: tuple[str, int] | None = None) -> bytes:
         """Blocks until Retry Lab answers, which it does not if it kills the process."""
+        if self.muted_calls is not None:
+            self.muted_calls += 1
+            if self.muted_calls > _MOST_MUTED_CALLS:
+                _exit(0)
+            self.advance_clock(first if kind == "sleep" else 0)
+            self.last_call = kind
+            return b"allow"
         with self._lock:
             was_collecting = gc.isenabled()
             gc.disable()  # A collected connection would make a call of its own in the middle of this one.
@@ -142,7 +152,6 @@ class Channel:
                     gc.enable()
         self.offset_us = max(self.offset_us, int(offset))
         self.last_call = kind
-        self.calls += 1
         return action
 
     def flush(self) -> None:

@@ -1,6 +1,6 @@
-"""Looks for two requests for which a program passes the same key to its service.
+"""Looks for two requests that share a key at the service, or for a request whose key changes.
 
-All requests are handled in one process, so a result is only a candidate. Retry Lab confirms it with an ordinary history.
+All attempts run in one process, so a result is only a candidate. Retry Lab confirms it with an ordinary history.
 """
 from __future__ import annotations
 
@@ -12,17 +12,18 @@ from .function import awaited
 
 TYPE_CHECKING = False
 if TYPE_CHECKING:
-    from typing import Any, Iterator, Tuple
+    from typing import Any, Callable, Iterator, Tuple
 
     Request = Tuple[str, str]  # The scope and the request ID.
 
 _MOST_NUMBERED_IDS = 5000  # Among a million possible keys, the probability that no two collide is e^-12.
 _MOST_DIGITS = 7
-_MOST_CALLS = 30_000  # To Retry Lab. Unlike a time limit, this gives the same result on every computer.
+_MOST_TIMEOUTS = 100  # In one attempt.
+_HOUR_US = 3600 * 10**6
 
 
-class _KeySeen(BaseException):
-    """Ends submit() at its call, which saves the commit."""
+class _Crash(BaseException):
+    """Ends an attempt at its call."""
 
 
 def _are_small_random_numbers(keys: list[str]) -> bool:
@@ -36,46 +37,65 @@ def _are_small_random_numbers(keys: list[str]) -> bool:
     return numbers != sorted(numbers)
 
 
-class KeySearch:
-    def __init__(self, channel: Channel, module: Any, database: str, payload: str, has_relay: bool) -> None:
+class _KeySearch:
+    def __init__(self, channel: Channel, module: Any, has_relay: bool, database: str, payload: str) -> None:
         self._channel = channel
         self._module = module
+        self._has_relay = has_relay
         self._database = database
         self._payload = payload
-        self._has_relay = has_relay
-        self._key: str | None = None
-        self._owners: dict[str, Request] = {}
 
-    def run(self, requests: list[Request]) -> str:
-        """Returns the scopes and IDs of two requests with one key in hexadecimal, or nothing."""
-        vars(services)["_send"] = self._send
-        vars(sys.stderr)["write"] = len  # Thousands of requests could exceed the limit on output.
-        for request in self._candidates(requests):
-            if self._channel.calls > _MOST_CALLS:
-                break
-            key = self._key_for(request)
-            owner = request if key is None else self._owners.setdefault(key, request)
-            if owner != request:
-                return " ".join(map(to_hex, owner + request))
+    def shared(self, *texts: str) -> str:
+        """Takes scopes and IDs, alternately. Returns those of two requests with one key in hexadecimal, or nothing."""
+        owners: dict[str, Request] = {}
+
+        def candidates() -> Iterator[Request]:
+            yield from zip(texts[::2], texts[1::2])
+            if _are_small_random_numbers(list(owners)):
+                yield from ((texts[0], f"order-{number}") for number in range(_MOST_NUMBERED_IDS))
+
+        for request in candidates():
+            # A crash saves the commit, but a relay must finish so that its next pass has only the next email.
+            for key in self._keys_of_attempt(request, "new" if self._has_relay else "crash"):
+                if owners.setdefault(key, request) != request:
+                    return " ".join(map(to_hex, owners[key] + request))
         return ""
 
-    def _candidates(self, requests: list[Request]) -> Iterator[Request]:
-        yield from requests
-        if _are_small_random_numbers(list(self._owners)):
-            yield from ((requests[0][0], f"order-{number}") for number in range(_MOST_NUMBERED_IDS))
+    def changed(self, scope: str, rid: str, *outcomes: str) -> str:
+        """Each outcome is "timeout" or "crash". Returns something if the attempts used more than one key."""
+        keys: set[str] = set()
+        for outcome in (*outcomes, "new"):
+            keys.update(self._keys_of_attempt((scope, rid), outcome))
+            self._channel.advance_clock(_HOUR_US)  # Any lease expires.
+        return "changed" if len(keys) > 1 else ""
 
-    def _key_for(self, request: Request) -> str | None:
-        self._key = None
-        try:
-            awaited(self._module.submit(self._database, *request, self._payload))
-            if self._has_relay and self._key is None:
-                awaited(self._module.relay(self._database))
-        except (Exception, SystemExit, _KeySeen):  # The program may refuse an unusual request.
-            pass
-        return self._key
+    def _keys_of_attempt(self, request: Request, outcome: str) -> list[str]:
+        keys: list[str | None] = []
 
-    def _send(self, _service: str, _scope: str, _payload: str, key: str | None) -> tuple[str, int]:
-        self._key = key
-        if not self._has_relay:
-            raise _KeySeen
-        return "new", 1
+        def send(_service: str, _scope: str, _payload: str, key: str | None) -> tuple[str, int]:
+            keys.append(key)
+            if outcome == "crash" or len(keys) > _MOST_TIMEOUTS:
+                raise _Crash
+            return outcome, 1
+
+        vars(services)["_send"] = send
+        _attempt(lambda: self._module.submit(self._database, *request, self._payload))
+        if self._has_relay and not keys:
+            _attempt(lambda: self._module.relay(self._database))
+        return [key for key in keys if key is not None]
+
+
+def _attempt(function: Callable[[], object]) -> None:
+    try:
+        awaited(function())
+    except (Exception, SystemExit, _Crash):  # The program may also refuse an unusual request.
+        pass
+
+
+def search_keys(channel: Channel, module: Any, has_relay: bool, database: str, payload: str, name: str, *arguments: str) -> str:
+    search = _KeySearch(channel, module, has_relay, database, payload)
+    vars(sys.stderr)["write"] = len  # Thousands of requests could exceed the limit on output.
+    channel.muted_calls = 0
+    found = search.shared(*arguments) if name == "shared" else search.changed(*arguments)
+    channel.muted_calls = None
+    return found
