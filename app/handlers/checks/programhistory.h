@@ -47,15 +47,15 @@ struct ProgramStep
     /// One process calls the entry point this often. Each call becomes an ExecutedStep, whose `point` is its number from 1.
     /// Of more than two orders, only two with the same key are traced, or else the last.
     int repeats = 1;
-    int idleHours = 0;          ///< If set, the process has placed an untraced order and then been idle for this long.
-    bool setsClockBack = false; ///< During the second call to the service, the wall clock is set back by an hour.
+    int idleHours = 0; ///< If set, the process has placed an untraced order and then been idle for this long.
     /// If set, one process runs a search of runner/retrylab_runner/keysearch.py: its name, and then its arguments.
     QStringList keySearch = {};
     /// The relay runs once an hour, up to this many times. It stops early once its `rule` holds.
     int hourlyRuns = 1;
     EffectRule rule = nullptr; ///< Must hold after this step, in addition to the assignment's invariant.
-    bool
-        checksOnlyRule = false; ///< The step may violate the invariant: another check has shown that, or it only earns a warning.
+    /// The step may violate the invariant: another check has shown that, or it can only earn a warning.
+    bool checksOnlyRule = false;
+    bool setsClockBack = false; ///< During the second call to the service, the wall clock is set back by an hour.
 
     ProgramStep withoutFault() const { return {.request = request, .entry = entry}; }
     bool isRace() const { return kind == Kind::Race || kind == Kind::SlowRace; }

@@ -238,9 +238,9 @@ private:
 
     QString autocommitText(const TraceEntry &statement) const
     {
-        const QString text = ProgramText::tr("No transaction was open, so the %1 at line %2 committed by itself.")
-                                 .arg(firstWordOf(statement.text))
-                                 .arg(lineOfEntry(&statement));
+        QString text = ProgramText::tr("No transaction was open, so the %1 at line %2 committed by itself.")
+                           .arg(firstWordOf(statement.text))
+                           .arg(lineOfEntry(&statement));
         const QList<TraceEntry> before = entriesBefore(m_trace, statement);
         if (const TraceEntry *commit = lastStatement(before, u"COMMIT|END"_s))
             return text + u' ' + previousCommitText(*commit);
