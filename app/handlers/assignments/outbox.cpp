@@ -131,10 +131,10 @@ QList<PlannedHistory> outboxHistories(HistoryPlanner &planner, ProgramCheck chec
     case SubmitOutage: return {{{withServiceFault({.request = a.request, .rule = submitReplies}, outage), finish}}};
     case RelayCrash:
         return historiesAround(queued, crashesOf(planner, queued, relay), recovery(planner, queued, finish)) +
-               repeatedCrashes(planner, queuing(planner, {a}), relay, {finish});
+               repeatedCrashes(planner, queuing(planner, {a}), relay, {relay});
     case RelayTimeout:
         return historiesAround(queued, timeoutsOf(planner, queued, relay), recovery(planner, queued, finish)) +
-               repeatedTimeouts(planner, queuing(planner, {a}), relay, {finish}, planner.canUse({RelayCrash}));
+               repeatedTimeouts(planner, queuing(planner, {a}), relay, {relay}, planner.canUse({RelayCrash}));
     case RelayOutage:
         return historiesAround(queued, {withServiceFault({.entry = EntryPoint::Relay, .hourlyRuns = 12}, outage)}, {finish});
     case RelayRejection: {
