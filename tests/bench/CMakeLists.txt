@@ -3,9 +3,11 @@ add_executable(retrylab-bench-window bench_window.cpp)
 target_link_libraries(retrylab-bench-window PRIVATE retrylab-ui)
 add_dependencies(retrylab-bench-window retrylab retrylab-worker retrylab-window)
 
-add_executable(retrylab-bench-durability bench_durability.cpp)
-target_link_libraries(retrylab-bench-durability PRIVATE retrylab-ui)
-add_dependencies(retrylab-bench-durability retrylab-worker)
+foreach(page durability lecture)
+    add_executable(retrylab-bench-${page} bench_${page}.cpp)
+    target_link_libraries(retrylab-bench-${page} PRIVATE retrylab-ui)
+    add_dependencies(retrylab-bench-${page} retrylab-worker)
+endforeach()
 
 # Not benchmarks: they record the README's animation and the pictures of the guides.
 add_executable(retrylab-traffic-frames trafficframes.cpp)
@@ -21,4 +23,5 @@ foreach(program retrylab-traffic-frames retrylab-guide-pictures)
 endforeach()
 target_compile_definitions(retrylab-guide-pictures PRIVATE RETRYLAB_SOURCE_DIR="${PROJECT_SOURCE_DIR}")
 
-add_custom_target(benches DEPENDS retrylab-bench-window retrylab-bench-durability retrylab-traffic-frames retrylab-guide-pictures)
+add_custom_target(benches DEPENDS retrylab-bench-window retrylab-bench-durability retrylab-bench-lecture
+    retrylab-traffic-frames retrylab-guide-pictures)

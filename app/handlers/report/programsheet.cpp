@@ -132,13 +132,13 @@ Sheet failureSheet(const ProgramReport &report, const ProgramCommand &command)
                                                                       : u"none"_s;
     if (const auto isStrict = usesStrictDurability(report))
         sheet.facts[u"durability"_s] = durabilityRuleId(*isStrict);
-    QVariantList warnings;
+    QVariantList warnings, appended; // A warning that 1.2 lacked must not move the others.
     for (const CheckResult &result : report.checks) {
         for (const ProgramWarning one : result.warnings)
-            warnings << QVariantMap{
+            (one == ProgramWarning::WallClockDeadline ? appended : warnings) << QVariantMap{
                 {u"id"_s, warningId(one)}, {u"check"_s, programCheckId(result.check)}, {u"text"_s, warningText(one)}};
     }
-    sheet.facts[u"warnings"_s] = warnings;
+    sheet.facts[u"warnings"_s] = warnings + appended;
     if (!report.skipped.isEmpty())
         sheet.facts[u"skipped"_s] = skippedStatementsText(report);
     if (report.trouble)
