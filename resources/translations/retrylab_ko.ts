@@ -10786,6 +10786,10 @@ email</source>
         <source>To be compared with run A: %1</source>
         <translation>비교할 실행 A: %1</translation>
     </message>
+    <message>
+        <source>Two runs side by side</source>
+        <translation>두 실행 비교</translation>
+    </message>
 </context>
 <context>
     <name>SlideAnswer</name>

@@ -214,7 +214,12 @@ QStringList sharedSettings(const Moment &first, const Moment &second)
 
 QString settingsLine(QStringList settings)
 {
-    return settings.replaceInStrings(u" "_s, u"\u00a0"_s).join(u"\u00a0\u00a0·  "_s);
+    constexpr qsizetype maxUnbroken = 60; // A longer one may not fit on a line.
+    for (QString &setting : settings) {
+        if (setting.size() <= maxUnbroken)
+            setting.replace(u' ', u'\u00a0');
+    }
+    return settings.join(u"\u00a0\u00a0·  "_s);
 }
 
 QStringList differingSettings(const Experiment &own, const Experiment &other)

@@ -167,6 +167,8 @@ QString slideTitle(const SavedRun &run)
         return SlideText::tr("A commit in %1 mode at %2").arg(journalWord(cut->journal), synchronousWord(cut->synchronous));
     if (run.isText())
         return SlideText::tr("Untitled slide");
+    if (run.comparedRun) // The name of one run would stand above the result of the other.
+        return SlideText::tr("Two runs side by side");
     return nameOf(run.recording) + durabilitySuffix(run.recording);
 }
 

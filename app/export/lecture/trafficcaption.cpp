@@ -155,7 +155,7 @@ bool isAboutRetryTiming(const QList<TrafficSummary> &runs)
         const Experiment &own = run.experiment;
         const bool variesBackoff = own.policy.backoffMs != first.policy.backoffMs && own.design == first.design &&
                                    own.fault == first.fault;
-        return own.policy.jitter > 0 || own.file.lockWaitMs == 0 || variesBackoff;
+        return own.policy.jitter > 0 || own.policy.backoffMs == 0 || own.file.lockWaitMs == 0 || variesBackoff;
     });
 }
 

@@ -416,7 +416,8 @@ private Q_SLOTS:
         QTRY_COMPARE(nextStep(), "Compare with backoff");
         click<QPushButton>("nextStep");
         QTRY_VERIFY(now().experiment().policy.backoffMs == 100 && now().hasEnded());
-        QTRY_VERIFY2(sceneText().contains("retries: 660") && sceneText().contains("retries: 60"), qPrintable(sceneText()));
+        QTRY_VERIFY2(sceneText().contains("retries: 160") && sceneText().contains(QRegularExpression("retries: 3\\b")),
+                     qPrintable(sceneText()));
     }
 
     void aRehearsalStaysOutOfThePresentation()

@@ -124,8 +124,8 @@ void SideBySide::showMoment(int columns)
         const QString &title = titles[std::size_t(run)];
         Headline headline = headlineOf(m_alignment.run(run).at(m_alignment.eventsIn(run, known)),
                                        side.viewer.timelineView()->openedRequest());
-        if (headline.kind == Headline::Kind::Ask || m_presenting)
-            headline.addNote({}); // Nothing can be run here, and a small second line is unreadable on a projector.
+        if (headline.kind == Headline::Kind::Ask)
+            headline.detail.clear(); // Nothing can be run here.
         side.headline->showHeadline(headline);
         side.name->setText(RunAlignment::nameOf(run) + QStringLiteral(": ") +
                            (side.words.isEmpty() ? title : side.words + QStringLiteral(" – ") + title));
@@ -183,7 +183,8 @@ QList<std::pair<QString, Sheet>> SideBySide::sheets() const
 
 void SideBySide::fit()
 {
-    const int line = fontMetrics().height(), head = std::clamp(window()->height() / 14, 44, 110);
+    const int line = fontMetrics().height(),
+              head = std::clamp(window()->height() / (m_presenting ? 8 : 14), 44, m_presenting ? 220 : 110);
     const bool isStacked = width() < kMinSideBySideWidth * line && !m_presenting;
     m_runs->setDirection(isStacked ? QBoxLayout::TopToBottom : QBoxLayout::LeftToRight);
     m_back->setVisible(!m_isStep || !m_presenting);
@@ -191,7 +192,8 @@ void SideBySide::fit()
     for (FittedLabel *label : {m_sides[0].name, m_sides[1].name, m_difference}) {
         label->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);            // Otherwise the layout gives it no height.
         const int nameHeight = line * (window()->width() < 84 * line ? 7 : 5) / 2; // Korean lines are taller.
-        label->setFixedHeight(m_presenting ? line * 6 / 5 : label == m_difference ? nameHeight - line : nameHeight);
+        const int height = m_presenting ? line * 11 / 5 : nameHeight;
+        label->setFixedHeight(label == m_difference ? height - line : height);
         label->setPixelRange(fontInfo().pixelSize() * (m_presenting ? 6 : 10) / 10, fontInfo().pixelSize());
     }
     for (Side &side : m_sides) {

@@ -2,6 +2,7 @@
 
 #include "export/lecture/slide.h"
 #include "model/history/trafficscore.h"
+#include "export/lecture/settingstext.h"
 
 #include <QCoreApplication>
 
@@ -125,8 +126,9 @@ QList<SlideChoice> comparisonChoices(const QList<SavedRun> &slides, int row, con
                         }});
     }
     if (!isListed) {
-        const Experiment &compared = slide.comparedRun ? slide.comparedRun->experiment : slide.recording.baseline->experiment;
-        choices.insert(1, {compared.design.title(), true, [](SavedRun &) {}});
+        const QString name = slide.comparedRun ? nameOf(*slide.comparedRun) + durabilitySuffix(*slide.comparedRun)
+                                               : slide.recording.baseline->experiment.design.title();
+        choices.insert(1, {name, true, [](SavedRun &) {}});
     }
     return choices;
 }

@@ -75,7 +75,7 @@ QString listedTitle(const SavedRun &slide)
     constexpr int maxLength = 200;
     const SlideOptions options = slideOptions(slide);
     const QString title = markedTitle(slideTitle(slide).left(maxLength), options);
-    if (slide.comparedRun)
+    if (slide.comparedRun && !slide.name.trimmed().isEmpty())
         return SlideList::tr("%1 (comparison)").arg(title);
     return options.request < 0 ? title : SlideList::tr("%1 (selected request)").arg(title);
 }
