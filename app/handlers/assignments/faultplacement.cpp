@@ -43,6 +43,8 @@ public:
         });
     }
 
+    /// Whether the last failure left something by which the program could count them.
+    bool mayBeCounted() const { return m_mayBeCounted; }
     PlannedHistory followedBy(const ProgramHistory &suffix) const { return {m_history + suffix, 1}; }
 
 private:
@@ -50,6 +52,7 @@ private:
     FailureSeries &repeat(int times, const std::function<std::optional<ProgramStep>()> &nextFailure)
     {
         for (int i = 0; i < times && !m_isOver; ++i) {
+            m_mayBeCounted = false;
             const auto failure = nextFailure();
             if (!failure)
                 break;
@@ -57,6 +60,7 @@ private:
             m_isOver = result.violation || result.steps.isEmpty();
             if (m_isOver || result.steps.constLast().result.files == result.steps.constLast().before.files)
                 break;
+            m_mayBeCounted = true;
             if (result.steps.constLast().result.runs.constFirst().end.lastReadingUs) // The attempt may have left a lease.
                 m_history.append({ProgramStep::Kind::Wait, {}, 1});
         }
@@ -66,15 +70,26 @@ private:
     HistoryPlanner &m_planner;
     ProgramHistory m_history;
     ProgramStep m_step;
-    bool m_isOver = false;
+    bool m_isOver = false, m_mayBeCounted = false;
 };
+
+/// A long series costs a process for each attempt, so it runs only if this search, in one process, sees the key change.
+bool mayChangeKey(HistoryPlanner &planner, const QStringList &failures)
+{
+    const Request request = planner.request(0, 0, 0);
+    const QStringList search = QStringList{QStringLiteral("changed"), request.scope, request.rid} + failures;
+    return !planner.outputOf({.request = request, .keySearch = search}).trimmed().isEmpty();
+}
 
 } // namespace
 
 QList<PlannedHistory> repeatedCrashes(HistoryPlanner &planner, const ProgramHistory &prefix, const ProgramStep &step,
                                       const ProgramHistory &suffix)
 {
-    return {FailureSeries(planner, prefix, step).crash(kCrashesInSeries).followedBy(suffix)};
+    FailureSeries series(planner, prefix, step);
+    if (series.crash(1).mayBeCounted() && mayChangeKey(planner, QStringList(kCrashesInSeries, QStringLiteral("crash"))))
+        series.crash(kCrashesInSeries - 1);
+    return {series.followedBy(suffix)};
 }
 
 QList<PlannedHistory> repeatedTimeouts(HistoryPlanner &planner, const ProgramHistory &prefix, const ProgramStep &step,
@@ -85,14 +100,11 @@ QList<PlannedHistory> repeatedTimeouts(HistoryPlanner &planner, const ProgramHis
     if (includesCrashes)
         all << FailureSeries(start).crash(1).loseReplies(1).followedBy(suffix);
 
-    // The long series costs a process for each attempt, so it runs only if a search in one process sees the key change.
     const QString timeout = QStringLiteral("timeout"), crash = QStringLiteral("crash");
     QStringList failures(kTimeoutsInSeries, timeout);
     if (includesCrashes)
         failures << QStringList(kCrashesInSeries, crash) << timeout << crash << timeout;
-    const Request request = planner.request(0, 0, 0);
-    const QStringList search = QStringList{QStringLiteral("changed"), request.scope, request.rid} + failures;
-    if (planner.outputOf({.request = request, .keySearch = search}).trimmed().isEmpty())
+    if (!mayChangeKey(planner, failures))
         return all;
     FailureSeries series = start;
     for (const QString &failure : std::as_const(failures))
