@@ -110,8 +110,8 @@ class TestWhatIfs : public QObject, private PresentingTest
     {
         const Moment &end = lab().playback().timeline().latest();
         const Headline own = headlineOf(end);
-        const bool isShown = find<HeadlineBar>()->isVisible() && !isAsking() && own.kind == Headline::Kind::Verdict &&
-                             headline() == own.text;
+        const bool isResult = own.kind == Headline::Kind::Verdict || own.text.endsWith("stopped before the first request.");
+        const bool isShown = find<HeadlineBar>()->isVisible() && !isAsking() && isResult && headline() == own.text;
         [&] {
             QVERIFY(!isWhatIf() || !caption().contains(kConclusion));
             if (!isShown)

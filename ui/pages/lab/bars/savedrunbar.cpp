@@ -32,6 +32,7 @@ SavedRunBar::SavedRunBar() : m_list(new PlainCombo), m_compare(new QToolButton),
         buttons->addWidget(button);
     }
     connect(m_list, &QComboBox::activated, this, &SavedRunBar::pick);
+    connect(m_list, &QComboBox::currentIndexChanged, this, &SavedRunBar::updateToolTip);
     connect(m_compare->menu(), &QMenu::aboutToShow, this, &SavedRunBar::fillMenu);
     connect(m_edit, &QToolButton::clicked, this, &SavedRunBar::lectureWanted);
     connect(m_close, &QToolButton::clicked, this, &SavedRunBar::closeWanted);
@@ -83,6 +84,12 @@ void SavedRunBar::fillMenu()
     }
 }
 
+/// A long name is elided in the list.
+void SavedRunBar::updateToolTip()
+{
+    m_list->setToolTip((tr("Choose one to view it") + u'\n' + m_list->currentText()).trimmed());
+}
+
 void SavedRunBar::retranslate()
 {
     const int current = currentRow();
@@ -94,7 +101,7 @@ void SavedRunBar::retranslate()
     m_list->setCurrentIndex(current);
     m_list->setOther(tr("Choose one to view it"));
     m_list->setAccessibleName(m_runs.size() == 1 ? tr("Saved run") : tr("Saved runs"));
-    m_list->setToolTip(tr("Choose one to view it"));
+    updateToolTip();
     m_compare->setText(tr("Side by side"));
     m_compare->setToolTip(tr("Compare this run with another one of the file, and find the first difference"));
     m_edit->setText(tr("Edit as a lecture"));

@@ -36,6 +36,7 @@ protected:
 private:
     QList<int> comparableRows() const;
     void fillMenu();
+    void updateToolTip();
     void retranslate();
 
     QList<SavedRun> m_runs;
