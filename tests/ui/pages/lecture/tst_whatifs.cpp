@@ -227,3 +227,4 @@ private Q_SLOTS:
 
 RETRYLAB_TEST(TestWhatIfs)
 #include "tst_whatifs.moc"
+#include "model/experiment/tellinggap.h"
