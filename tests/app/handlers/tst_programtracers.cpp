@@ -257,14 +257,13 @@ private Q_SLOTS:
         const auto row = [](const char *file, const QString &stages, const QString &failing, const QStringList &parts) {
             QTest::newRow(file) << stages << parts << failing;
         };
-        row("wrong-forgot-commit.py", "F----", "first", {"Is COMMIT missing?", "“A request and its retry”"});
+        row("wrong-forgot-commit.py", "F----", "first", {"Is COMMIT missing?"});
         row("wrong-retry-loop-no-rollback.py", "PPFFP", "full-disk lock-timeout",
-            {"COMMIT times out", "rollback.py:13: db.commit()", "Reply: REPLAY 1", "“A lookup before the transaction”"});
+            {"COMMIT times out", "rollback.py:13: db.commit()", "Reply: REPLAY 1", "Line 13 committed after the error"});
         row("wrong-local-time-expiry.py", "PFPPP", "late-retry", {"time zone is UTC−10", "in UTC"});
-        row("wrong-slip-conflict-word.py", "PFPPP", "other-payload",
-            {"“CONFLICT” is not a valid reply", "“Same ID, different payload”"});
+        row("wrong-slip-conflict-word.py", "PFPPP", "other-payload", {"“CONFLICT” is not a valid reply"});
         row("wrong-deletes-journal.py", "PPFP-", "kill", {"leaves: lab.sqlite-journal", "deletes the -journal or -wal file"});
-        row("wrong-print-before-commit.py", "PPFF-", "kill lock-timeout", {"Reply: NEW 1", "“Where did it crash?”"});
+        row("wrong-print-before-commit.py", "PPFF-", "kill lock-timeout", {"Reply: NEW 1", "Line 15 prints the reply while"});
     }
     /// One bug fails at most one check in a stage.
     SLOW EXHAUSTIVE void reportsShowTheCause()
