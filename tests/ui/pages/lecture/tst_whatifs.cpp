@@ -1,5 +1,6 @@
 #include "export/lecture/slide.h"
 #include "model/experiment/clientmode.h"
+#include "model/experiment/tellinggap.h"
 #include "pages/lecture/presenting/presentation.h"
 #include "ui/window/presentingtest.h"
 
@@ -227,4 +228,3 @@ private Q_SLOTS:
 
 RETRYLAB_TEST(TestWhatIfs)
 #include "tst_whatifs.moc"
-#include "model/experiment/tellinggap.h"
