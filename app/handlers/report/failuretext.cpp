@@ -204,9 +204,10 @@ QStringList raceLines(const ExecutedStep &executed, const Assignment &assignment
     const qsizetype paused = traceBefore(first.end.trace, executed.result.call.value_or(std::numeric_limits<int>::max())).size();
     const quint64 resume = paused < first.end.trace.size() ? first.end.trace[paused].order : kEndOfTrace;
     const auto ending = [&](const ProgramRun &run, quint64 from, const QString &form) {
-        const bool isSubmit = run.exchange.entry == EntryPoint::Submit;
-        return actionLines(run, assignment, from)
-               << form.arg(isSubmit ? runText(run) : resultLine(run)) << (isSubmit ? rawOutputLines(run) : QStringList());
+        QStringList lines = actionLines(run, assignment, from);
+        if (run.exchange.entry != EntryPoint::Submit)
+            return lines << form.arg(resultLine(run));
+        return lines << form.arg(runText(run)) << rawOutputLines(run);
     };
     const QString firstResult = ProgramText::tr("The first process’s result: %1"),
                   secondResult = ProgramText::tr("The second process’s result: %1");

@@ -183,8 +183,8 @@ QList<std::pair<QString, Sheet>> SideBySide::sheets() const
 
 void SideBySide::fit()
 {
-    const int line = fontMetrics().height(),
-              head = std::clamp(window()->height() / (m_presenting ? 8 : 14), 44, m_presenting ? 220 : 110);
+    const int line = fontMetrics().height(), whole = window()->height();
+    const int head = m_presenting ? std::clamp(whole / 8, 44, 220) : std::clamp(whole / 14, 44, 110);
     const bool isStacked = width() < kMinSideBySideWidth * line && !m_presenting;
     m_runs->setDirection(isStacked ? QBoxLayout::TopToBottom : QBoxLayout::LeftToRight);
     m_back->setVisible(!m_isStep || !m_presenting);
