@@ -2,7 +2,8 @@
 # Sourced by make.sh: puts a Python into the package. $RETRYLAB_WINDOWS_PYTHON is python.org's embeddable zip or a conda
 # environment for win-64. Without it, conda-forge's Python is downloaded.
 
-python_source=${RETRYLAB_WINDOWS_PYTHON:-$PWD/build/windows-python}
+python_version=3.12.14
+python_source=${RETRYLAB_WINDOWS_PYTHON:-$PWD/build/windows-python-$python_version}
 . app/conda.sh
 
 # Called before the build, so that a mistake does not show only after it.
@@ -15,7 +16,7 @@ check_python_source() {
         fi
         rm -rf "$python_source"
         CONDA_SUBDIR=win-64 "$conda" create --yes --quiet --prefix "$python_source" --override-channels --channel conda-forge \
-            python=3.12 >&2
+            "python=$python_version" >&2
     fi
     if [ ! -f "$python_source" ] && { [ ! -d "$python_source/conda-meta" ] || [ ! -f "$python_source/python.exe" ]; }; then
         echo "RETRYLAB_WINDOWS_PYTHON: $python_source is neither a zip file nor a conda environment for win-64." >&2
