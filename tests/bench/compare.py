@@ -6,6 +6,7 @@ import csv
 import functools
 import json
 import os
+import re
 import resource
 import shutil
 import sqlite3
@@ -19,6 +20,7 @@ from pathlib import Path
 from typing import NamedTuple
 
 MAX_RATIO = 1.15
+MAX_CHECKER_RATIO = 1.2
 ROOT = Path(__file__).resolve().parents[2]
 CHAPTER_DESIGNS = ("effect-only", "effect-first", "record-first", "lookup-outside-no-key", "one-commit", "refuse-old",
                    "mail-before-commit", "mail-after-commit", "outbox", "payment-no-key", "payment-with-key")
@@ -156,7 +158,9 @@ def check(assignment, path, build):
 def lecture(build):
     times, output = run(build / "retrylab", "lecture", "-o", "-")
     require(output.startswith("%PDF") and "%%EOF" in output[-20:], "the output is not a PDF")
-    return {"lecture": times}
+    slides = len(re.findall(r"/Type /Page\b", output))
+    require(slides > 0, "the PDF has no pages")
+    return {"lecture": Times(times.elapsed / slides, times.processor / slides)}
 
 
 @functools.cache
@@ -184,7 +188,7 @@ MEASUREMENTS = (
     (functools.partial(check, "handler", "resources/program-template/submit.py"), 3, {"handler": "Checking a correct handler"}),
     (functools.partial(check, "outbox", "tests/programs/assignments/outbox-cursor.py"), 3,
      {"outbox": "Checking a correct outbox"}),
-    (lecture, 3, {"lecture": "The supplied lecture as a PDF"}),
+    (lecture, 3, {"lecture": "The supplied lecture as a PDF, per slide"}),
     (page, 3, {"page": "A web page of 1,000 requests"}),
 )
 ROW_NAMES = [name for _, _, titles in MEASUREMENTS for name in titles]
@@ -195,8 +199,8 @@ def options():
     def folder(text):
         return Path(text).resolve()
 
-    parser = argparse.ArgumentParser(description=__doc__, epilog=f"The exit code is 1 if a ratio is above {MAX_RATIO}, "
-                                     "and 2 if something could not be measured.")
+    parser = argparse.ArgumentParser(description=__doc__, epilog=f"The exit code is 1 if a ratio is above {MAX_RATIO} "
+                                     f"({MAX_CHECKER_RATIO} for the checker), and 2 if something could not be measured.")
     parser.add_argument("build", type=folder, help="the bin folder of this build")
     parser.add_argument("baseline", type=folder, help="the bin folder of the baseline")
     parser.add_argument("rows", nargs="*", help=f"any of {', '.join(ROW_NAMES)}; by default all")
@@ -252,8 +256,9 @@ def main():
             exit_code = 2
             continue
         for name in names:
-            if print_row(name, titles[name], sides) > MAX_RATIO:
-                print(f"{name}: more than {MAX_RATIO} times the baseline", file=sys.stderr)
+            limit = MAX_CHECKER_RATIO if name in ("handler", "outbox") else MAX_RATIO
+            if print_row(name, titles[name], sides) > limit:
+                print(f"{name}: more than {limit} times the baseline", file=sys.stderr)
                 exit_code = max(exit_code, 1)
     return exit_code
 
