@@ -6667,6 +6667,26 @@ email</source>
         <source>The arrow keys move the kill point, step through the trace, or move between table cells. Enter opens the selected cell.</source>
         <translation>화살표 키로 종료 지점을 옮기거나 트레이스와 표 안에서 이동합니다. Enter를 누르면 선택한 칸이 열립니다.</translation>
     </message>
+    <message>
+        <source>For everyone</source>
+        <translation>공통</translation>
+    </message>
+    <message>
+        <source>For students</source>
+        <translation>학생용</translation>
+    </message>
+    <message>
+        <source>For teachers</source>
+        <translation>교사용</translation>
+    </message>
+    <message>
+        <source>For script authors</source>
+        <translation>스크립트 작성자용</translation>
+    </message>
+    <message>
+        <source>For contributors</source>
+        <translation>기여자용</translation>
+    </message>
 </context>
 <context>
     <name>ManualView</name>
@@ -18887,8 +18907,8 @@ any level</source>
         <translation>중지하고 지금까지의 결과를 보여 줍니다</translation>
     </message>
     <message>
-        <source>The power cut has ended this run. Press F5 again to start a new one.</source>
-        <translation>전원 차단으로 이 실행은 끝났습니다. 새로 시작하려면 F5를 한 번 더 누르세요.</translation>
+        <source>The power cut has ended this run. Press %1 again to start a new one.</source>
+        <translation>전원 차단으로 이 실행은 끝났습니다. 새로 시작하려면 %1 키를 한 번 더 누르세요.</translation>
     </message>
     <message>
         <source>Resend each client’s first request with the current payload</source>

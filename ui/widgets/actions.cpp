@@ -5,6 +5,14 @@
 
 namespace retrylab {
 
+QString shortcutsText(const QAction &action)
+{
+    QStringList keys;
+    for (const QKeySequence &sequence : action.shortcuts())
+        keys << sequence.toString(QKeySequence::NativeText);
+    return keys.join(QStringLiteral(", "));
+}
+
 Actions::Actions(QWidget *window, Translate tr) : m_window(window), m_tr(tr) {}
 
 QAction *Actions::add(const QKeySequence &key, const char *name, const char *tip, const std::function<void()> &act)
@@ -37,7 +45,7 @@ void Actions::retranslate() const
 void Actions::write(const Texts &texts) const
 {
     const QString tip = m_tr(texts.tip, nullptr, -1);
-    const QString key = texts.action->shortcut().toString(QKeySequence::NativeText);
+    const QString key = shortcutsText(*texts.action);
     texts.action->setWhatsThis(tip);
     texts.action->setText(m_tr(texts.name, nullptr, -1));
     texts.action->setToolTip(key.isEmpty() ? tip : QStringLiteral("%1 (%2)").arg(tip, key));

@@ -11,6 +11,9 @@ class QWidget;
 
 namespace retrylab {
 
+/// All the shortcuts of an action, such as "F5, Ctrl+R".
+QString shortcutsText(const QAction &action);
+
 /// The actions of one part of the window, each made by one line. They belong to the window, where the Help looks for
 /// them, and keep their texts in the language of the moment.
 class Actions

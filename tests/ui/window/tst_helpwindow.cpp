@@ -58,7 +58,7 @@ private Q_SLOTS:
             Language::use(language);
             HelpWindow window;
             const auto *view = window.findChild<QTextBrowser *>("text");
-            for (const QString &name : manualPages().first(3)) {
+            for (const QString &name : QStringList{"first-experiments.md", "safe-handler.md", "first-class.md"}) {
                 window.showPage(name);
                 for (const int width : {700, 1600}) {
                     window.resize(width, 600);
@@ -93,7 +93,8 @@ private Q_SLOTS:
         QStringList expected, visited;
         for (const QString &name : manualPages()) {
             const qsizetype count = manualPage(name).count("fencing", Qt::CaseInsensitive);
-            QCOMPARE(pages(window)->isRowHidden(int(manualPages().indexOf(name))), count == 0);
+            const QString title = manualPage(name).section(u'\n', 0, 0).mid(2);
+            QCOMPARE(pages(window)->findItems(title, Qt::MatchExactly).constFirst()->isHidden(), count == 0);
             expected << QStringList(count, name);
         }
         QVERIFY(expected.size() > 1);
@@ -110,6 +111,26 @@ private Q_SLOTS:
         QVERIFY(text(window).size() > 500);
         QTest::keyClicks(search, "at most once");
         QVERIFY(text(window).contains("at-most-once", Qt::CaseInsensitive));
+    }
+
+    void pagesAreGroupedByReader()
+    {
+        HelpWindow window;
+        window.showPage("formats.md");
+        const QListWidget &list = *pages(window);
+        const auto headings = [&list] {
+            QStringList shown;
+            for (int row = 0; row < list.count(); ++row) {
+                if (!list.isRowHidden(row) && !list.item(row)->flags().testFlag(Qt::ItemIsSelectable))
+                    shown << list.item(row)->text();
+            }
+            return shown;
+        };
+        QCOMPARE(headings(), (QStringList{"For everyone", "For students", "For teachers", "For script authors", "For contributors"}));
+        QTest::keyClick(pages(window), Qt::Key_Down); // It skips the heading.
+        QCOMPARE(window.page(), "architecture.md");
+        window.findChild<QLineEdit *>("search")->setText("clang-tidy");
+        QCOMPARE(headings(), QStringList{"For contributors"});
     }
 
     void clickingALinkOpensItsSection()

@@ -2,6 +2,7 @@
 
 #include "window/help/manual.h"
 #include "window/help/manualview.h"
+#include "widgets/windowsize.h"
 
 #include <QAction>
 #include <QEvent>
@@ -9,7 +10,6 @@
 #include <QLineEdit>
 #include <QListWidget>
 #include <QRegularExpression>
-#include <QScreen>
 #include <QScrollBar>
 #include <QShortcut>
 
@@ -27,11 +27,21 @@ QRegularExpression searchPattern(const QString &query)
     return QRegularExpression(pattern, QRegularExpression::CaseInsensitiveOption);
 }
 
+/// Each section starts with an empty name, for its heading.
+QStringList rowNames()
+{
+    QList<ManualSection> sections = manualSections();
+    sections.first().pages << HelpWindow::kShortcuts.toString();
+    QStringList names;
+    for (const ManualSection &section : std::as_const(sections))
+        names << QString() << section.pages;
+    return names;
+}
+
 } // namespace
 
 HelpWindow::HelpWindow(QWidget *parent)
-    : QDialog(parent), m_names(manualPages() << kShortcuts.toString()), m_search(new QLineEdit), m_pages(new QListWidget),
-      m_text(new ManualView)
+    : QDialog(parent), m_names(rowNames()), m_search(new QLineEdit), m_pages(new QListWidget), m_text(new ManualView)
 {
     m_search->setObjectName(QStringLiteral("search"));
     m_search->setClearButtonEnabled(true);
@@ -39,7 +49,7 @@ HelpWindow::HelpWindow(QWidget *parent)
     m_pages->addItems(m_names);
     m_pages->setSpacing(2);
     m_pages->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
-    m_pages->setCurrentRow(0);
+    m_pages->setCurrentRow(1);
     m_text->setObjectName(QStringLiteral("text"));
     auto *layout = new QGridLayout(this);
     layout->addWidget(m_search, 0, 0);
@@ -61,7 +71,7 @@ HelpWindow::HelpWindow(QWidget *parent)
         m_search->selectAll();
     });
     retranslate();
-    resize(QSize(fontMetrics().height() * 80, fontMetrics().height() * 48).boundedTo(screen()->availableSize() * 0.92));
+    resizeWithinScreen(*this, QSize(80, 48) * fontMetrics().height());
 }
 
 void HelpWindow::setActions(const QList<QAction *> &actions)
@@ -89,7 +99,7 @@ void HelpWindow::showPage(const QString &link)
     const QUrl url(link);
     m_search->clear();
     show();
-    if (const qsizetype row = m_names.indexOf(url.fileName()); row >= 0)
+    if (const qsizetype row = m_names.indexOf(url.fileName()); row > 0)
         m_pages->setCurrentRow(int(row));
     m_text->scrollToHeading(url.fragment());
     raise();
@@ -106,6 +116,8 @@ void HelpWindow::changeEvent(QEvent *event)
 
 QString HelpWindow::markdownOf(const QString &name) const
 {
+    if (name.isEmpty())
+        return {};
     if (name != kShortcuts)
         return manualPage(name);
     QList<const QAction *> actions;
@@ -122,11 +134,23 @@ void HelpWindow::retranslate()
     m_search->setPlaceholderText(tr("Search the manual"));
     m_search->setAccessibleName(m_search->placeholderText());
     m_pages->setAccessibleName(tr("Pages"));
+    QList<ManualSection> sections = manualSections();
+    QFont bold = font();
+    bold.setBold(true);
     int widest = 0;
     for (int row = 0; row < m_names.size(); ++row) {
-        const QString title = markdownOf(m_names[row]).section(u'\n', 0, 0).mid(2); // After "# ".
-        m_pages->item(row)->setText(title);
-        widest = std::max(widest, m_pages->fontMetrics().horizontalAdvance(title));
+        QListWidgetItem &item = *m_pages->item(row);
+        if (m_names[row].isEmpty()) {
+            item.setText(sections.takeFirst().title);
+            item.setFlags(Qt::NoItemFlags);
+            item.setFont(bold);
+            item.setForeground(palette().text());
+            item.setTextAlignment(Qt::Alignment(Qt::AlignLeft | Qt::AlignBottom));
+            item.setSizeHint({0, fontMetrics().height() * (row == 0 ? 5 : 8) / 4});
+            continue;
+        }
+        item.setText(markdownOf(m_names[row]).section(u'\n', 0, 0).mid(2)); // After "# ".
+        widest = std::max(widest, m_pages->fontMetrics().horizontalAdvance(item.text()));
     }
     m_pages->setFixedWidth(widest + 32);
     m_searchIndex.clear();
@@ -177,11 +201,16 @@ void HelpWindow::filterPages()
         }
     }
     QList<int> matches;
-    for (int row = 0; row < m_names.size(); ++row) {
-        const bool isMatch = query.isEmpty() || m_searchIndex[row].contains(searchPattern(query));
+    for (int row = 0, heading = 0; row < m_names.size(); ++row) {
+        const bool isHeading = m_names[row].isEmpty();
+        const bool isMatch = !isHeading && (query.isEmpty() || m_searchIndex[row].contains(searchPattern(query)));
         m_pages->setRowHidden(row, !isMatch);
-        if (isMatch)
+        if (isHeading)
+            heading = row;
+        if (isMatch) {
+            m_pages->setRowHidden(heading, false);
             matches << row;
+        }
     }
     if (!matches.isEmpty() && !matches.contains(m_pages->currentRow()))
         m_pages->setCurrentRow(matches.constFirst());
@@ -194,7 +223,7 @@ void HelpWindow::findNext()
         return;
     for (int offset = 1; offset < m_pages->count(); ++offset) {
         const int row = (m_pages->currentRow() + offset) % m_pages->count();
-        if (!m_pages->isRowHidden(row))
+        if (!m_pages->isRowHidden(row) && !m_names[row].isEmpty())
             return m_pages->setCurrentRow(row);
     }
     loadPage(); // No other page matches: wrap around in this one.

@@ -41,7 +41,7 @@ private:
     void filterPages();
     void findNext();
 
-    QStringList m_names;
+    QStringList m_names;       ///< Of the page in each row; empty for a heading.
     QStringList m_searchIndex; ///< The plain text of each page; built by the first search.
     QLineEdit *m_search;
     QListWidget *m_pages;

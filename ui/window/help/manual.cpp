@@ -1,6 +1,7 @@
 #include "window/help/manual.h"
 
 #include "support/i18n/language.h"
+#include "widgets/actions.h"
 
 #include <QAction>
 #include <QCoreApplication>
@@ -18,25 +19,34 @@ struct ManualText
 
 QString shortcutRow(const QAction &action)
 {
-    QStringList keys;
-    for (const QKeySequence &sequence : action.shortcuts())
-        keys << sequence.toString(QKeySequence::NativeText);
+    const QString keys = shortcutsText(action);
     const QString name = action.text().remove(u'&');
-    const QString tip = action.toolTip().remove(QStringLiteral(" (%1)").arg(keys.constFirst()));
-    QStringList cells{keys.join(QStringLiteral(", ")), name, tip == name ? QString() : tip.simplified()};
+    const QString tip = action.toolTip().remove(QStringLiteral(" (%1)").arg(keys));
+    QStringList cells{keys, name, tip == name ? QString() : tip.simplified()};
     static const QRegularExpression markup(QStringLiteral(R"(([\\`*_<>|~&\[\]]))"));
     return QStringLiteral("| %1 |").arg(cells.replaceInStrings(markup, QStringLiteral(R"(\\1)")).join(QStringLiteral(" | ")));
 }
 
 } // namespace
 
+QList<ManualSection> manualSections()
+{
+    const auto pages = [](const char *names) { return QString::fromLatin1(names).split(u' '); };
+    return {{ManualText::tr("For everyone"),
+             pages("first-experiments.md experiments.md designs.md failure-model.md glossary.md install.md changes.md")},
+            {ManualText::tr("For students"),
+             pages("self-study.md safe-handler.md testing-programs.md assignments.md http-and-postgresql.md")},
+            {ManualText::tr("For teachers"), pages("first-class.md teaching.md grading.md writing-lessons.md")},
+            {ManualText::tr("For script authors"), pages("commands.md formats.md")},
+            {ManualText::tr("For contributors"), pages("architecture.md subsystems.md contributing.md benchmarks.md")}};
+}
+
 QStringList manualPages()
 {
-    return QStringLiteral("first-experiments.md safe-handler.md first-class.md http-and-postgresql.md experiments.md "
-                          "self-study.md teaching.md designs.md failure-model.md glossary.md testing-programs.md "
-                          "assignments.md grading.md writing-lessons.md install.md changes.md commands.md formats.md "
-                          "architecture.md subsystems.md contributing.md benchmarks.md")
-        .split(u' ');
+    QStringList pages;
+    for (const ManualSection &section : manualSections())
+        pages << section.pages;
+    return pages;
 }
 
 QString manualPage(const QString &name)

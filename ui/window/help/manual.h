@@ -7,7 +7,15 @@ class QAction;
 
 namespace retrylab {
 
-/// The pages of the manual in reading order, as file names in resources/docs.
+/// The pages for one kind of reader, as file names in resources/docs.
+struct ManualSection
+{
+    QString title;
+    QStringList pages;
+};
+
+QList<ManualSection> manualSections();
+/// The pages of all sections.
 QStringList manualPages();
 /// The Markdown of a page in the current language, or in English if it has no translation.
 QString manualPage(const QString &name);
