@@ -28,6 +28,8 @@ int main(int argc, char *argv[])
     const QByteArray suite = argc > 1 ? argv[1] : "";
     if ((suite == "tst_kept" || suite == "tst_lecturehall") && qgetenv("QT_QPA_PLATFORM") == "offscreen")
         qputenv("QT_QPA_PLATFORM", "offscreen:configfile=" RETRYLAB_SOURCE_DIR "/tests/support/screen.json");
+    if (suite == "tst_smallscreen" && qgetenv("QT_QPA_PLATFORM") == "offscreen")
+        qputenv("QT_QPA_PLATFORM", "offscreen:configfile=" RETRYLAB_SOURCE_DIR "/tests/support/smallscreen.json");
     qputenv("DBUS_SESSION_BUS_ADDRESS", "disabled:"); // A presentation must not reach the user's screen saver.
     QApplication app(argc, argv);
     app.setAttribute(Qt::AA_Use96Dpi); // As Qt Test does it: text is as large on every machine.

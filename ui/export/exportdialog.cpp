@@ -4,6 +4,7 @@
 #include "session/savedialog.h"
 #include "support/base/errorhistory.h"
 #include "support/files/atomicwrite.h"
+#include "widgets/fieldcolumn.h"
 
 #include <QDir>
 #include <QFileInfo>
@@ -45,13 +46,16 @@ ExportDialog::ExportDialog(QWidget *preview, QWidget *parent)
     m_note->setObjectName(QStringLiteral("note"));
     m_note->setTextFormat(Qt::PlainText);
     m_note->setWordWrap(true);
-    m_form->setRowWrapPolicy(QFormLayout::WrapAllRows);
+    m_form->setContentsMargins({});
+    m_form->setFieldGrowthPolicy(QFormLayout::AllNonFixedFieldsGrow);
+    auto *fields = new QWidget;
+    fields->setLayout(m_form);
+    m_fields = new FieldColumn(fields);
     auto *buttons = new QHBoxLayout;
     buttons->addWidget(m_copy);
     buttons->addWidget(m_save);
     auto *side = new QVBoxLayout;
-    side->addLayout(m_form);
-    side->addStretch();
+    side->addWidget(m_fields, 1);
     side->addWidget(m_note);
     side->addLayout(buttons);
     auto *layout = new QHBoxLayout(this);
@@ -59,6 +63,16 @@ ExportDialog::ExportDialog(QWidget *preview, QWidget *parent)
     layout->addLayout(side);
     connect(m_copy, &QPushButton::clicked, this, &ExportDialog::copy);
     connect(m_save, &QPushButton::clicked, this, &ExportDialog::chooseFile);
+}
+
+void ExportDialog::showEvent(QShowEvent *event)
+{
+    for (int row = 0; row < m_form->rowCount(); ++row) {
+        QWidget *field = m_form->itemAt(row, QFormLayout::FieldRole)->widget();
+        if (field->focusPolicy() == Qt::WheelFocus)
+            m_fields->guard(field);
+    }
+    QDialog::showEvent(event);
 }
 
 void ExportDialog::chooseFile()

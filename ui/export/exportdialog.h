@@ -8,6 +8,8 @@ class QPushButton;
 
 namespace retrylab {
 
+class FieldColumn;
+
 /// What to take out of the window: a preview at the left, choices at the right, and buttons to copy and to save. Not
 /// modal; deletes itself when it is closed.
 class ExportDialog : public QDialog
@@ -29,12 +31,14 @@ protected:
     void write(const QString &path, const QByteArray &bytes);
     void tell(const QString &text);
     QFormLayout &form() { return *m_form; }
+    void showEvent(QShowEvent *event) override;
 
 private:
     void chooseFile();
 
     QStringList m_inputs;
     QFormLayout *m_form;
+    FieldColumn *m_fields = nullptr; ///< It scrolls, so that the buttons stay on a small screen.
     QLabel *m_note;
     QPushButton *m_copy, *m_save;
 };

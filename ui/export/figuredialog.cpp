@@ -4,6 +4,7 @@
 #include "export/figurename.h"
 #include "export/pairtext.h"
 #include "support/base/errorhistory.h"
+#include "widgets/windowsize.h"
 
 #include <QCheckBox>
 #include <QClipboard>
@@ -30,7 +31,7 @@ FigureDialog::FigureDialog(const FigureContent &content, Scheme scheme, QWidget 
     : ExportDialog(new QScrollArea, parent), m_content(content), m_title(new QLineEdit(defaultFigureTitle(content))), m_caption(new QLineEdit),
       m_width(new QDoubleSpinBox), m_preset(new QComboBox), m_scheme(new QComboBox), m_format(new QComboBox), m_scale(new QComboBox),
       m_masked(new QCheckBox(tr("Omit process IDs and times"))),
-      m_preview(findChild<QScrollArea *>()), m_soon(new QTimer(this))
+      m_preview(findChildren<QScrollArea *>(Qt::FindDirectChildrenOnly).constFirst()), m_soon(new QTimer(this))
 {
     setWindowTitle(tr("Figure"));
     m_soon->setSingleShot(true);
@@ -45,6 +46,7 @@ FigureDialog::FigureDialog(const FigureContent &content, Scheme scheme, QWidget 
     auto *partsLayout = new QVBoxLayout(parts);
     partsLayout->setContentsMargins(0, 0, 0, 0);
     partsLayout->setSpacing(2);
+    partsLayout->addWidget(new QLabel(tr("Parts")));
     for (FigurePart part : m_content.parts()) {
         auto *box = new QCheckBox(figurePartLabel(part));
         box->setObjectName(figurePartId(part));
@@ -72,7 +74,7 @@ FigureDialog::FigureDialog(const FigureContent &content, Scheme scheme, QWidget 
     m_masked->setChecked(true);
     m_masked->setToolTip(tr("These vary between runs. Omit them to get the same figure every time you run the experiment."));
 
-    form().addRow(tr("Parts"), parts);
+    form().addRow(parts);
     form().addRow(tr("Title"), m_title);
     form().addRow(tr("Caption"), m_caption);
     form().addRow(tr("Size"), m_preset);
@@ -90,7 +92,7 @@ FigureDialog::FigureDialog(const FigureContent &content, Scheme scheme, QWidget 
     connect(m_scheme, &QComboBox::currentIndexChanged, this, drawSoon);
     connect(m_masked, &QCheckBox::toggled, this, drawSoon);
     connect(new QShortcut(QKeySequence::Copy, this), &QShortcut::activated, this, &FigureDialog::copy);
-    resize(fontMetrics().height() * 60, fontMetrics().height() * 40);
+    resizeWithinScreen(*this, QSize(64, 40) * fontMetrics().height());
     drawSoon();
 }
 

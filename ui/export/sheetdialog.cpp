@@ -1,6 +1,7 @@
 #include "export/sheetdialog.h"
 
 #include "widgets/codefont.h"
+#include "widgets/windowsize.h"
 
 #include <QCheckBox>
 #include <QClipboard>
@@ -56,7 +57,7 @@ SheetDialog::SheetDialog(const QList<std::pair<QString, Sheet>> &sheets, QWidget
     connect(m_which, &QComboBox::currentIndexChanged, this, show);
     connect(m_format, &QComboBox::currentIndexChanged, this, show);
     show();
-    resize(fontMetrics().height() * 50, fontMetrics().height() * 24);
+    resizeWithinScreen(*this, QSize(50, 24) * fontMetrics().height());
 }
 
 QString SheetDialog::text() const

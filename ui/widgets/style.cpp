@@ -127,6 +127,9 @@ int Style::pixelMetric(PixelMetric metric, const QStyleOption *option, const QWi
 
 QSize Style::sizeFromContents(ContentsType type, const QStyleOption *option, const QSize &size, const QWidget *widget) const
 {
+    // The language switch uses a taller font. If the menu bar had to grow for it, the bar could hide it behind a button.
+    if (type == CT_MenuBarItem)
+        return QProxyStyle::sizeFromContents(type, option, {size.width(), option->fontMetrics.height()}, widget);
     return QProxyStyle::sizeFromContents(type, option, size, widget) + QSize(menuArrowWidth(option), 0);
 }
 

@@ -35,6 +35,7 @@ LessonsMenu::LessonsMenu(QWidget *parent) : QMenu(parent)
     m_ownProgram = addAction(QString(), this, &LessonsMenu::ownProgramRequested);
     m_ownProgram->setObjectName(QStringLiteral("testOwnProgram"));
     m_handIn = addAction(QString(), this, &LessonsMenu::handInRequested);
+    m_handIn->setObjectName(QStringLiteral("handInWork"));
     m_class = addAction(QString(), this, [this] {
         const QString folder = QFileDialog::getExistingDirectory(parentWidget(), tr("Choose the folder of hand-ins"));
         if (!folder.isEmpty())

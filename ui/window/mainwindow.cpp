@@ -38,6 +38,8 @@
 #include "window/windowzoom.h"
 #include "window/workkeeper.h"
 #include "widgets/screenreader.h"
+#include "widgets/windowsize.h"
+#include "session/runkeys.h"
 
 #include <QAction>
 #include <QBoxLayout>
@@ -150,7 +152,7 @@ MainWindow::MainWindow(const QString &workerProgram, QWidget *parent)
     new LatinKeys(*this);
     connect(new ScreenFitter(*this), &ScreenFitter::screenChanged, m_appearance, &Appearance::followScreen);
     retranslate();
-    resize(QSize(1366, 768).boundedTo(screen()->availableSize()));
+    resizeWithinScreen(*this, {1366, 768});
 }
 
 MainWindow::~MainWindow() = default;
@@ -248,12 +250,9 @@ void MainWindow::connectPages()
         m_runMenu->insertActions(m_labRunPlace, lab->runActions());
         m_viewMenu->insertAction(m_labViewPlace, lab->panelAction(PanelToggles::Guarantees));
         m_labActions = lab->runActions() << lab->panelAction(PanelToggles::Guarantees);
-        m_tools->update(); // The lab page is not painted if the app resumes on another one.
         // Deferred, because the other language's name loads another font.
-        FirstPaint::then(*m_tools, [this] {
-            menuBar()->addAction(m_appearance->languageAction());
-            layout()->activate(); // That font is taller. Until the bar has grown, it hides every menu behind a button.
-        });
+        FirstPaint::then(*menuBar(), [this] { menuBar()->addAction(m_appearance->languageAction()); });
+        menuBar()->update();
     });
     connect(&m_router, &PageRouter::lessonsCreated, this, [this](LessonsView *lessons) {
         lessons->setHidesOutcomes(m_lessonsMenu->hidesOutcomes());
@@ -293,9 +292,9 @@ void MainWindow::makeMenus()
     QAction *tables = m_actions.add(Qt::CTRL | Qt::SHIFT | Qt::Key_E, QT_TR_NOOP("This page’s tables as text…"),
                                     QT_TR_NOOP("Export this page’s tables as CSV, Markdown, LaTeX or JSON"),
                                     [this] { showSheets(); });
-    m_present = m_actions.add(Qt::Key_F11, QT_TR_NOOP("Present"),
-                              QT_TR_NOOP("Present with large text, high contrast and fewer controls"),
+    m_present = m_actions.add({}, QT_TR_NOOP("Present"), QT_TR_NOOP("Present with large text, high contrast and fewer controls"),
                               [this] { setPresenting(!m_presenting); });
+    m_present->setShortcuts(shortcuts::present());
 
     m_asks = m_actions.add({}, QT_TR_NOOP("Pause for a prediction"),
                            QT_TR_NOOP("Pause the run at the kill so that you can predict the outcome"),
@@ -523,11 +522,11 @@ void MainWindow::setProjecting(bool presenting)
     m_wakeLock->setHeld(presenting);
     m_tools->buttonFor(m_present)->setVisible(presenting);
     if (presenting) {
-        m_present->setShortcuts({Qt::Key_F11, Qt::Key_Escape});
+        m_present->setShortcuts(shortcuts::present() << Qt::Key_Escape);
         m_actions.reword(m_present, QT_TR_NOOP("Exit presentation"), QT_TR_NOOP("Return to the normal view"));
         m_present->setIconText(QKeySequence(Qt::Key_Escape).toString(QKeySequence::NativeText)); // Short, on the toolbar.
     } else {
-        m_present->setShortcuts({Qt::Key_F11});
+        m_present->setShortcuts(shortcuts::present());
         m_present->setIconText({});
         m_actions.reword(m_present, QT_TR_NOOP("Present"),
                          QT_TR_NOOP("Present with large text, high contrast and fewer controls"));

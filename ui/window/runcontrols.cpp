@@ -8,6 +8,7 @@
 #include "window/messagebar.h"
 #include "window/runbar.h"
 #include "window/speedmenu.h"
+#include "session/runkeys.h"
 
 #include <QAction>
 #include <QFileInfo>
@@ -27,10 +28,10 @@ RunControls::RunControls(LabSession &session, MessageBar &messages, std::functio
     : QObject(window), m_session(session), m_messages(messages), m_lab(std::move(lab)), m_window(window),
       m_actions(window, &RunControls::tr), m_clock(new QMenu(window)), m_speed(new SpeedMenu(window)), m_speedButton(new QAction(this))
 {
-    m_run = m_actions.add(Qt::Key_F5, QT_TR_NOOP("Run"), QT_TR_NOOP("Start the experiment"), [this] { runOrPause(); });
-    m_step = m_actions.add(Qt::Key_F10, QT_TR_NOOP("Step"),
+    m_run = m_actions.add({}, QT_TR_NOOP("Run"), QT_TR_NOOP("Start the experiment"), [this] { runOrPause(); });
+    m_step = m_actions.add({}, QT_TR_NOOP("Step"),
                            QT_TR_NOOP("Advance one step, starting a run if necessary"), [this] { step(); });
-    m_kill = m_actions.add(Qt::Key_F8, QT_TR_NOOP("Kill now"),
+    m_kill = m_actions.add({}, QT_TR_NOOP("Kill now"),
                            QT_TR_NOOP("Send SIGKILL immediately to every worker that is handling a request"),
                            [this] { m_session.onRun([](Run &run) { run.killWorkers(); }); });
     m_retry = m_actions.add(Qt::Key_F6, QT_TR_NOOP("Retry"),
@@ -46,8 +47,12 @@ RunControls::RunControls(LabSession &session, MessageBar &messages, std::functio
                           });
     m_reset = m_actions.add(Qt::CTRL | Qt::Key_Backspace, QT_TR_NOOP("Reset"),
                             QT_TR_NOOP("End the run and empty both tables"), [this] { reset(); });
-    m_back = m_actions.add(Qt::SHIFT | Qt::Key_F10, QT_TR_NOOP("Step back"), QT_TR_NOOP("Rewind every panel by one step without undoing anything"),
+    m_back = m_actions.add({}, QT_TR_NOOP("Step back"), QT_TR_NOOP("Rewind every panel by one step without undoing anything"),
                            [this] { stepBack(); });
+    m_run->setShortcuts(shortcuts::run());
+    m_step->setShortcuts(shortcuts::step());
+    m_back->setShortcuts(shortcuts::stepBack());
+    m_kill->setShortcuts(shortcuts::kill());
     const auto clock = [this](const char *name, const char *object, qint64 seconds) {
         QAction *action = m_actions.add({}, name, QT_TR_NOOP("Instantly move the lab clock, which determines when records expire (see "
                                                       "“Keep records”)"),
@@ -228,15 +233,16 @@ bool RunControls::eventFilter(QObject *watched, QEvent *event)
             turnPage(watched == m_step ? 1 : -1);
             return true;
         }
-        // A remote control's slide show button sends F5, which must not replace the slide's run.
-        if (watched == m_run && !m_page && key == QKeySequence(Qt::Key_F5)) {
+        if (watched == m_run && !m_page) {
+            // A remote control's slide show button sends F5, which must not replace the slide's run.
             if (const LabDriver *driver = m_lab().playback().driver(); driver && driver->plannedRun() && !m_lab().hasUntriedSettings())
                 return true;
             const Moment &now = m_session.timeline().latest();
             const bool wasEndedByCut = m_showsLiveRun && now.experiment().isTraffic() && now.hasLostPower() &&
                                        shownState() == LabSession::State::Idle && m_lab().experiment() == now.experiment();
             if (wasEndedByCut && std::exchange(m_warnedRun, now.fold()) != now.fold()) { // The key may have been meant as Pause.
-                m_messages.hint(tr("The power cut has ended this run. Press F5 again to start a new one."));
+                m_messages.hint(tr("The power cut has ended this run. Press %1 again to start a new one.")
+                                    .arg(key.toString(QKeySequence::NativeText)));
                 return true;
             }
         }
@@ -320,13 +326,9 @@ void RunControls::setPresenting(bool presenting)
         return;
     m_messages.clearHint(); // It may name a key of the other mode.
     m_messages.setHintsExpire(presenting);
-    if (presenting) {
-        m_step->setShortcuts({Qt::Key_F10, Qt::Key_PageDown});
-        m_back->setShortcuts({Qt::SHIFT | Qt::Key_F10, Qt::Key_PageUp});
-    } else {
-        m_step->setShortcuts({Qt::Key_F10});
-        m_back->setShortcuts({Qt::SHIFT | Qt::Key_F10});
-    }
+    m_step->setShortcuts(presenting ? shortcuts::step() << Qt::Key_PageDown : shortcuts::step());
+    m_back->setShortcuts(presenting ? shortcuts::stepBack() << Qt::Key_PageUp : shortcuts::stepBack());
+    m_actions.retranslate(); // The tooltips name the shortcuts.
     updateEnabled();
 }
 

@@ -11,6 +11,7 @@
 #include "support/base/errorhistory.h"
 #include "widgets/quietview.h"
 #include "widgets/scaledfont.h"
+#include "widgets/windowsize.h"
 
 #include <QCheckBox>
 #include <QDir>
@@ -19,7 +20,6 @@
 #include <QKeyEvent>
 #include <QLabel>
 #include <QPushButton>
-#include <QScreen>
 #include <QSplitter>
 #include <QTabWidget>
 #include <QTreeWidget>
@@ -74,7 +74,7 @@ ClassWindow::ClassWindow(const QString &folder, const QString &ownLessons, QWidg
     setAttribute(Qt::WA_DeleteOnClose);
     setObjectName(QStringLiteral("classWindow"));
     setWindowFlag(Qt::WindowMaximizeButtonHint);
-    resize(QSize(1200, 860).boundedTo(screen()->availableSize() * 0.9)); // The rest is for the title bar.
+    resizeWithinScreen(*this, {1200, 860});
     m_questions->setObjectName(QStringLiteral("classQuestions"));
     m_given->setObjectName(QStringLiteral("classAnswers"));
     m_learners->setObjectName(QStringLiteral("classLearners"));

@@ -9,6 +9,7 @@
 #include "session/backgroundtask.h"
 #include "support/base/errorhistory.h"
 #include "support/files/atomicwrite.h"
+#include "widgets/windowsize.h"
 
 #include <QDialogButtonBox>
 #include <QFileDialog>
@@ -143,7 +144,7 @@ void GradebookExport::showReport(const QStringList &lines, LearningPlatform plat
         items.prepend({tr("This copy may be out of date"), error->text()});
     text->setItems(items);
     layOutStep(dialog, {text}, QDialogButtonBox::Close);
-    dialog->resize(720, 440);
+    resizeWithinScreen(*dialog, {720, 440});
     openStep(dialog, this);
 }
 

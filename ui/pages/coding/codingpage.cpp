@@ -19,6 +19,7 @@
 #include "support/base/errorhistory.h"
 #include "widgets/elidedlabel.h"
 #include "widgets/style.h"
+#include "session/runkeys.h"
 
 #include <QApplication>
 #include <QEvent>
@@ -26,6 +27,7 @@
 #include <QKeyEvent>
 #include <QSplitter>
 #include <QStackedWidget>
+#include <QShortcut>
 
 #include <algorithm>
 #include <tuple>
@@ -80,6 +82,12 @@ CodingPage::CodingPage(QWidget *parent)
     m_ownSource->setObjectName(QStringLiteral("ownSource"));
     m_status->setObjectName(QStringLiteral("codingStatus"));
     m_next->setProperty(kPrimaryProperty, true);
+    auto *kill = new QShortcut(this); // Not a key press, because a text field would delete the rest of its line for Ctrl+K.
+    kill->setKeys(shortcuts::kill());
+    connect(kill, &QShortcut::activated, this, [this] {
+        if (isTrying())
+            m_report->tryPane().controlLatest(StepAction::Kill);
+    });
     layOut();
     connectParts();
     switchTo({});
@@ -592,8 +600,8 @@ void CodingPage::step()
 /// The keys are those of the main page.
 void CodingPage::keyPressEvent(QKeyEvent *event)
 {
-    if (isTrying() && !event->modifiers() && (event->key() == Qt::Key_F10 || event->key() == Qt::Key_F8))
-        m_report->tryPane().controlLatest(event->key() == Qt::Key_F8 ? StepAction::Kill : StepAction::Step);
+    if (isTrying() && shortcuts::step().contains(QKeySequence(event->keyCombination())))
+        step();
     else
         QWidget::keyPressEvent(event);
 }

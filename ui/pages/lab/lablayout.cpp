@@ -33,6 +33,7 @@ namespace {
 constexpr int kSidebarWidth = 20, kLeastTablesWidth = 25;
 constexpr int kWidthForSidebar = 104; ///< On a narrower page, the sidebar goes below the trace.
 constexpr int kWidthForLargeTrace = 104;
+constexpr int kLeastFullHeight = 52; ///< Of the window.
 
 constexpr int kTablesPercent = 28;
 constexpr int kHeaderPercent = 30; ///< Of a presentation's height.
@@ -103,11 +104,18 @@ LabLayout::LabLayout(QWidget &page, const Columns &columns, const ExperimentMode
 
 bool LabLayout::eventFilter(QObject *watched, QEvent *event)
 {
+    if (watched == &m_page && event->type() == QEvent::Show) // The page is not resized while it scrolls.
+        m_page.window()->installEventFilter(this);
+    if (event->type() == QEvent::Show || event->type() == QEvent::Resize || event->type() == QEvent::FontChange)
+        placeGuarantees();
     if (watched == m_caption) {
         if (event->type() == QEvent::ShowToParent || event->type() == QEvent::HideToParent)
             updateVisibility();
     } else if (event->type() == QEvent::Resize || event->type() == QEvent::FontChange) {
-        watched == &m_page ? updateVisibility() : fitColumns();
+        if (watched == &m_page)
+            updateVisibility();
+        else if (watched == m_splitter)
+            fitColumns();
     }
     return QObject::eventFilter(watched, event);
 }
@@ -182,13 +190,8 @@ void LabLayout::setPresenting(bool presenting)
     m_columns.trace->timeline().setPresented(presenting);
     m_columns.trace->cutOutcomes().setSteady(presenting);
     m_columns.trace->headline().setInColumn(!presenting);
-
-    GuaranteeRow &guarantees = m_columns.setup->guarantees();
-    guarantees.setStacked(!presenting);
-    if (presenting)
-        boxOf(m_presentedHeader).addWidget(&guarantees);
-    else
-        m_columns.setup->restoreGuarantees();
+    m_columns.setup->guarantees().setStacked(!presenting);
+    placeGuarantees();
     updateVisibility();
 }
 
@@ -269,6 +272,17 @@ void LabLayout::placeHeader()
         moveInto(header, 1, m_caption);
     headline.setCompact(m_isPresenting && m_caption && !m_caption->isHidden());
     m_presentedHeader->setVisible(m_isPresenting);
+}
+
+/// In a low window, the guarantees go below the tables, so that the kill points keep their room.
+void LabLayout::placeGuarantees()
+{
+    const bool isLow = m_page.window()->height() < kLeastFullHeight * m_page.fontInfo().pixelSize();
+    m_columns.setup->setCompact(isLow);
+    const QWidget *place = isLow ? m_columns.tables->widget() : m_columns.setup;
+    QBoxLayout &box = boxOf(m_isPresenting ? m_presentedHeader : place);
+    if (QWidget *guarantees = &m_columns.setup->guarantees(); box.indexOf(guarantees) < 0)
+        moveInto(box, box.count(), guarantees);
 }
 
 /// A slide shows the storage layers beside the trace, if its options ask for them.

@@ -90,6 +90,7 @@ protected:
 
 private:
     void placeHeader();
+    void placeGuarantees();
     void placeStorage(bool isOnSlide);
     void showDiagram(bool shown);
     void fitHeader();

@@ -166,9 +166,10 @@ void SetupColumn::chooseClients(int count, ClientMode mode)
     });
 }
 
-void SetupColumn::restoreGuarantees()
+void SetupColumn::setCompact(bool compact)
 {
-    layout()->addWidget(m_guarantees);
+    m_isCompact = compact;
+    showNotes();
 }
 
 void SetupColumn::setPresenting(bool presenting)
@@ -189,7 +190,7 @@ void SetupColumn::showNotes()
 {
     const bool showsOrigin = !m_isPresenting && !m_showsExample;
     m_notice->setOriginShown(showsOrigin);
-    m_levelNote->setVisible(!m_isPresenting && !(showsOrigin && m_settings.isBorrowed()));
+    m_levelNote->setVisible(!m_isPresenting && !m_isCompact && !(showsOrigin && m_settings.isBorrowed()));
 }
 
 void SetupColumn::setAsking(bool isAsking)
@@ -229,6 +230,7 @@ void SetupColumn::showSettings()
                               : tr("A commit first saves the old pages in a journal. The level sets its fsyncs.");
     m_levelNote->setText(
         hasPowerCut(experiment) ? ofCut : tr("The level matters in a power cut. A kill has the same result at every level."));
+    m_levelTitle->setToolTip(m_levelNote->text());
 
     Experiment chosen = experiment, usual = experiment;
     resetHiddenSettings(usual);

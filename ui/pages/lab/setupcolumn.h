@@ -30,8 +30,8 @@ public:
     /// Makes the primary button follow and trigger this action.
     void setRunAction(QAction *run);
     GuaranteeRow &guarantees() const { return *m_guarantees; }
-    /// Puts the guarantees back after a presentation has shown them elsewhere.
-    void restoreGuarantees();
+    /// In a low window, the note about the level leaves its room to the kill points.
+    void setCompact(bool compact);
     void setPresenting(bool presenting);
     /// Whether the settings are those of an unchanged example.
     void setShowsExample(bool shows);
@@ -73,7 +73,7 @@ private:
     QPushButton *m_run;
     QToolButton *m_levels, *m_more, *m_reset;
     GuaranteeRow *m_guarantees;
-    bool m_isPresenting = false, m_showsExample = false;
+    bool m_isPresenting = false, m_isCompact = false, m_showsExample = false;
 };
 
 } // namespace retrylab

@@ -155,6 +155,25 @@ private Q_SLOTS:
         QVERIFY2(title().startsWith("Process 2 was killed") && !detail().contains("leaving"), qPrintable(detail()));
     }
 
+    void stepAndKillNeedNoFunctionKey()
+    {
+        openCode(codeAfterHints(2));
+        click("showTry");
+        click("trySendAndStep");
+        m_page->activateWindow();
+        QVERIFY(QTest::qWaitForWindowActive(m_page.get()));
+        editor()->setFocus();
+        const QSlider *position = pane().findChild<QSlider *>("tryPosition");
+        const int before = position->value();
+        QTest::keyClick(editor(), Qt::Key_T, Qt::ControlModifier);
+        settle();
+        QVERIFY(position->value() > before);
+        QTest::keyClick(editor(), Qt::Key_K, Qt::ControlModifier);
+        settle();
+        QVERIFY2(title().startsWith("Process 1 was killed"), qPrintable(title()));
+        QCOMPARE(editor()->code(), codeAfterHints(2));
+    }
+
     void findsTheFatalLineAndChecksTheFix()
     {
         const QSignalSpy tested(m_page.get(), &CodingPage::tested);

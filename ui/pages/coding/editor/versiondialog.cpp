@@ -2,6 +2,7 @@
 
 #include "handlers/stages/sourcetext.h"
 #include "pages/coding/editor/codeeditor.h"
+#include "widgets/windowsize.h"
 
 #include <QDialogButtonBox>
 #include <QDir>
@@ -58,7 +59,7 @@ VersionDialog::VersionDialog(const QList<SourceVersion> &versions, const QString
     layout->addWidget(buttons, 1, 0, 1, 2);
     layout->setColumnStretch(0, 1);
     layout->setColumnStretch(1, 3);
-    resize(940, 560);
+    resizeWithinScreen(*this, {940, 560});
 }
 
 } // namespace retrylab
