@@ -61,13 +61,22 @@ private Q_SLOTS:
         QTRY_COMPARE(column("jobs", 0).size(), 6);
         QCOMPARE(killPointOutcomes(), (QStringList{"once", "once", "duplicate", "once", "once"}));
 
-        clickGap(1);
-        runAndSkip();
+        QTRY_COMPARE(nextStep(), "Try the fix");
+        noteLabels();
+        const quint64 faultyRun = now().fold();
+        click<QAbstractButton>("nextStep");
+        QTRY_VERIFY(now().fold() != faultyRun);
+        QTRY_VERIFY(now().hasEnded() || m_window->view().findChild<HeadlineBar *>()->isAsking());
+        if (!now().hasEnded())
+            click<QPushButton>("goOnUnasked");
+        settle();
+        const Experiment fixed = now().experiment();
+        QCOMPARE(fixed.design.id, "one-commit");
+        QCOMPARE(fixed.design.steps.value(fixed.fault.place.step().value_or(0) - 1), Step::InsertJob);
+        QVERIFY(now().kill());
         QCOMPARE(now().counts(), (Counts{3, 3}));
-
-        chooseDesign(u"one-commit");
-        runAndSkip();
-        QCOMPARE(killPointOutcomes(), QStringList(7, "once"));
+        QTRY_COMPARE(killPointOutcomes(), QStringList(7, "once"));
+        noteLabels();
 
         chooseFailure(Fault::Kind::PowerCut);
         clickGap(6);
@@ -79,6 +88,17 @@ private Q_SLOTS:
         chooseIn("synchronous", "EXTRA");
         runAndSkip();
         QCOMPARE(now().counts(), (Counts{3, 3}));
+
+        clickSegment("journalMode", 1);
+        chooseIn("synchronous", "NORMAL");
+        runAndSkip();
+        QCOMPARE(now().verdict(), Verdict::Lost);
+
+        chooseIn("synchronous", "FULL");
+        runAndSkip();
+        QCOMPARE(now().experiment().file.journal, Journal::Wal);
+        QCOMPARE(now().counts(), (Counts{3, 3}));
+        QCOMPARE(killPointOutcomes(), QStringList(7, "once"));
 
         QFile readme(RETRYLAB_SOURCE_DIR "/README.md");
         QVERIFY(readme.open(QIODevice::ReadOnly));
