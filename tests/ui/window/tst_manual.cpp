@@ -108,6 +108,17 @@ private Q_SLOTS:
         }
     }
 
+    void readmeRepeatsTheBenchmarks()
+    {
+        const QString table = read(m_docs.filePath("benchmarks.md"));
+        QStringList expected;
+        for (const char *row : {"start", "kill", "open"})
+            expected << captures(table, QStringLiteral(R"(^\| `%1` \|[^|]*\| ([^|]*) \|)").arg(row));
+        QCOMPARE(expected.size(), 3);
+        const QString section = read(m_readme).section("\n## Performance\n", 1).section("\n## ", 0, 0).simplified();
+        QCOMPARE(captures(section, R"(([\d.,]+ m?s)\b)"), expected);
+    }
+
     void linksResolve()
     {
         int links = 0;
