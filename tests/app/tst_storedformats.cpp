@@ -15,6 +15,7 @@
 #include "support/terminal.h"
 #include "support/testprogram.h"
 #include "support/tools.h"
+#include "course/progress/report.h"
 
 #include <QDir>
 #include <QDirIterator>
@@ -418,6 +419,33 @@ private Q_SLOTS:
         QVERIFY(*progress == rawProgress(raw));
         QVERIFY(progress->save(copy));
         VERIFY_NONE(released::differences(raw, released::readObject(copy), {{"format"}}));
+    }
+
+    /// Version 1.2 would take an unknown warning in a version that it knows for damage.
+    void onlyANewWarningNeedsTheNewVersions()
+    {
+        auto progress = Progress::load(copyOf(m_files + "/progress/v7-1.2.json"));
+        QVERIFY(progress);
+        const auto versions = [&progress] {
+            const HandIn handIn{.name = "Ann",
+                                .at = timeOf("2027-01-05T09:00:00Z"),
+                                .program = {},
+                                .sqlite = {},
+                                .progress = *progress,
+                                .sums = {}};
+            return std::pair(QJsonDocument::fromJson(progress->toJson())["format"].toInt(),
+                             QJsonDocument::fromJson(handIn.toJson())["version"].toInt());
+        };
+        QCOMPARE(versions(), std::pair(7, 6));
+        progress->handlers["client"].warnings["client"] << ProgramWarning::WallClockDeadline;
+        QCOMPARE(versions(), std::pair(8, 7));
+        if (qEnvironmentVariableIsSet("WRITE")) {                                                                    // TEMP
+            QVERIFY(progress->save("/tmp/v8.json"));                                                                 // TEMP
+            QFile out("/tmp/v7.html");                                                                               // TEMP
+            QVERIFY(out.open(QIODevice::WriteOnly));                                                                 // TEMP
+            const auto all = readLessons(builtInLessons()).lessons;                                                  // TEMP
+            out.write(reportHtml(all, handInOf(all, *progress, "김하늘", timeOf("2027-01-05T09:00:00Z"))).toUtf8()); // TEMP
+        }                                                                                                            // TEMP
     }
 
     void handIns_data() { addRows("Hand-in"); }

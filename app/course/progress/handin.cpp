@@ -12,15 +12,18 @@ namespace retrylab {
 
 namespace {
 
-/// 2 added "written", 3 added "activity", 4 added "handler", 5 added the other assignments, and 6 added warnings and "core".
-constexpr int kVersion = 6;
+/// 2 added "written", 3 added "activity", 4 added "handler", 5 added the other assignments, 6 added warnings and "core",
+/// and 7 added the warning "wall-clock-deadline".
+constexpr int kVersion = 7;
 
 /// The oldest version that can hold the content, so that older releases can collect it.
 int handInVersionFor(const HandIn &handIn)
 {
     const Progress &progress = handIn.progress;
-    if (hasWarnings(progress.handlers) || !handIn.promotedLessons.isEmpty())
+    if (hasWarning(progress.handlers, ProgramWarning::WallClockDeadline))
         return kVersion;
+    if (hasWarnings(progress.handlers) || !handIn.promotedLessons.isEmpty())
+        return 6;
     if (!progress.handlers.isEmpty())
         return hasLaterAssignment(progress.handlers) ? 5 : 4;
     return !progress.activity.isEmpty() ? 3 : !progress.written.isEmpty() ? 2 : 1;

@@ -7,7 +7,8 @@
 
 namespace retrylab {
 
-/// A defect that the checker saw in a program, but that breaks no rule of its task.
+/// A defect that the checker saw in a program, but that breaks no rule of its task. Progress files and hand-ins store these, so a
+/// new one needs new versions of both.
 enum class ProgramWarning {
     RefusesLongKey,
     RefusesEmptyKey,

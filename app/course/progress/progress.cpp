@@ -237,13 +237,21 @@ QJsonArray Progress::toArray() const
     return all;
 }
 
+/// The oldest version that can hold the content, so that older releases can read it.
+static int progressFormatFor(const SavedHandlers &handlers)
+{
+    if (hasWarning(handlers, ProgramWarning::WallClockDeadline))
+        return kProgressFormat;
+    if (hasWarnings(handlers))
+        return kProgressFormatWithWarnings;
+    if (hasLaterAssignment(handlers))
+        return kProgressFormatWithAssignments;
+    return handlers.isEmpty() ? kFormatWithoutHandler : kProgressFormatWithHandler;
+}
+
 QByteArray Progress::toJson() const
 {
-    const int format = hasWarnings(handlers)          ? kProgressFormat
-                       : hasLaterAssignment(handlers) ? kProgressFormatWithAssignments
-                       : handlers.isEmpty()         ? kFormatWithoutHandler
-                                                    : kProgressFormatWithHandler;
-    QJsonObject object{{QStringLiteral("format"), format},
+    QJsonObject object{{QStringLiteral("format"), progressFormatFor(handlers)},
                        {QStringLiteral("lessons"), toArray()}};
     writeHandlers(handlers, object);
     // Qt's parser drops an unescaped byte-order mark at the start of a string. Pasted text can contain one.

@@ -176,7 +176,7 @@ SavedHandlers recoverHandlers(const ScannedProgress &scanned, const Progress &la
     }
     damage.lostHandler |= (scanned.format == kProgressFormatWithHandler && handlers.isEmpty()) ||
                           (scanned.format == kProgressFormatWithAssignments && !hasLaterAssignment(handlers)) ||
-                          (scanned.format == kProgressFormat && handlers.isEmpty());
+                          (scanned.format >= kProgressFormatWithWarnings && handlers.isEmpty());
     return handlers;
 }
 

@@ -97,6 +97,14 @@ bool hasWarnings(const SavedHandlers &handlers)
     return std::any_of(handlers.begin(), handlers.end(), [](const SavedHandler &one) { return !one.warnings.isEmpty(); });
 }
 
+bool hasWarning(const SavedHandlers &handlers, ProgramWarning warning)
+{
+    return std::any_of(handlers.begin(), handlers.end(), [warning](const SavedHandler &one) {
+        return std::any_of(one.warnings.begin(), one.warnings.end(),
+                           [warning](const auto &list) { return list.contains(warning); });
+    });
+}
+
 void keepBestHandlers(SavedHandlers &kept, const SavedHandlers &added)
 {
     const auto rank = [](const SavedHandler &handler) {

@@ -41,6 +41,7 @@ void writeHandlers(const SavedHandlers &handlers, QJsonObject &parent);
 bool hasLaterAssignment(const SavedHandlers &handlers);
 /// Version 1.1 cannot read warnings.
 bool hasWarnings(const SavedHandlers &handlers);
+bool hasWarning(const SavedHandlers &handlers, ProgramWarning warning);
 
 /// Keeps the version that passed more stages, or else the later one. Breaking a file therefore loses no stage, and testing
 /// the kept code again confirms every stage that is claimed.
