@@ -5,6 +5,7 @@
 #include "export/pairtext.h"
 #include "support/base/errorhistory.h"
 #include "widgets/windowsize.h"
+#include "support/i18n/contexts.h"
 
 #include <QCheckBox>
 #include <QClipboard>
@@ -24,11 +25,12 @@
 #include <QVBoxLayout>
 
 #include <algorithm>
+#include <utility>
 
 namespace retrylab {
 
 FigureDialog::FigureDialog(const FigureContent &content, Scheme scheme, QWidget *parent)
-    : ExportDialog(new QScrollArea, parent), m_content(content), m_title(new QLineEdit(defaultFigureTitle(content))), m_caption(new QLineEdit),
+    : ExportDialog(new QScrollArea, parent), m_content(content), m_title(new QLineEdit), m_caption(new QLineEdit),
       m_width(new QDoubleSpinBox), m_preset(new QComboBox), m_scheme(new QComboBox), m_format(new QComboBox), m_scale(new QComboBox),
       m_masked(new QCheckBox(tr("Omit process IDs and times"))),
       m_preview(findChildren<QScrollArea *>(Qt::FindDirectChildrenOnly).constFirst()), m_soon(new QTimer(this))
@@ -51,6 +53,7 @@ FigureDialog::FigureDialog(const FigureContent &content, Scheme scheme, QWidget 
         auto *box = new QCheckBox(figurePartLabel(part));
         box->setObjectName(figurePartId(part));
         box->setChecked(isUsualPart(part, content));
+        connect(box, &QCheckBox::toggled, this, &FigureDialog::suggestTitle);
         connect(box, &QCheckBox::toggled, this, drawSoon);
         partsLayout->addWidget(box);
         m_parts.append(box);
@@ -83,6 +86,8 @@ FigureDialog::FigureDialog(const FigureContent &content, Scheme scheme, QWidget 
     form().addRow(tr("Format"), m_format);
     form().addRow(tr("PNG and clipboard"), m_scale);
     form().addRow(m_masked);
+    m_title->setObjectName(QStringLiteral("figureTitle"));
+    suggestTitle();
     rememberChoices();
     connect(m_preset, &QComboBox::currentIndexChanged, this, [this](int preset) { m_width->setValue(figurePresetWidthMm(FigurePreset(preset))); });
     connect(m_preset, &QComboBox::currentIndexChanged, this, drawSoon);
@@ -94,6 +99,15 @@ FigureDialog::FigureDialog(const FigureContent &content, Scheme scheme, QWidget 
     connect(new QShortcut(QKeySequence::Copy, this), &QShortcut::activated, this, &FigureDialog::copy);
     resizeWithinScreen(*this, QSize(64, 40) * fontMetrics().height());
     drawSoon();
+}
+
+/// The verdict of one setting must not head the table of all settings. A title that the user has typed stays.
+void FigureDialog::suggestTitle()
+{
+    const bool showsOnlyLevels = options().parts == QList{FigurePart::Levels};
+    const QString title = showsOnlyLevels ? FigureText::tr("Data at risk in a power cut") : defaultFigureTitle(m_content);
+    if (std::exchange(m_suggestedTitle, title) == m_title->text())
+        m_title->setText(title);
 }
 
 void FigureDialog::rememberChoices()

@@ -31,11 +31,13 @@ protected:
 
 private:
     void draw();
+    void suggestTitle();
     /// Restores the choices of the last time, and stores each change from now on.
     void rememberChoices();
 
     FigureContent m_content;
     QList<QCheckBox *> m_parts; ///< In the order of m_content.parts().
+    QString m_suggestedTitle;
     QLineEdit *m_title, *m_caption;
     QDoubleSpinBox *m_width;
     QComboBox *m_preset, *m_scheme, *m_format, *m_scale;

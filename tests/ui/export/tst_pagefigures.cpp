@@ -10,6 +10,8 @@
 #include "ui/export/pairwords.h"
 #include "ui/export/printedfigure.h"
 #include "ui/window/windowtest.h"
+#include <QCheckBox>
+#include <QLineEdit>
 
 using namespace retrylab;
 
@@ -279,6 +281,22 @@ private Q_SLOTS:
         FigureContent content;
         content.run.emplace().experiment.design.ownTitle = title;
         QTEST(figureFileName(content, {FigurePart::Timeline}), "fileName");
+    }
+
+    SLOW void theTableOfSettingsIsNotHeadedByTheVerdictOfOne()
+    {
+        const FigureContent content = contentOf("durability");
+        const FigureDialog dialog(content, Scheme::Light);
+        auto *commit = dialog.findChild<QCheckBox *>(figurePartId(FigurePart::Commit));
+        dialog.findChild<QCheckBox *>(figurePartId(FigurePart::Levels))->setChecked(true);
+        commit->setChecked(false);
+        QCOMPARE(dialog.options().title, "Data at risk in a power cut");
+        commit->setChecked(true);
+        QCOMPARE(dialog.options().title, content.title);
+        dialog.findChild<QLineEdit *>("figureTitle")->setText("Mine");
+        commit->setChecked(false);
+        QCOMPARE(dialog.options().title, "Mine");
+        commit->setChecked(true); // The dialog remembers it.
     }
 
     void theDialogSuggestsThatName()
