@@ -436,7 +436,7 @@ QList<CommandSpec> attackRows(const CommonOptions &common)
     const Option seed = integerOption(u"seed"_s, CommandLineText::tr("Seed for the random histories."), {0, kLargestInteger}, 1);
     const Option tracer = choiceOption(u"tracer"_s, u"TRACER"_s,
                                        CommandLineText::tr("How the program is followed. “portable” never uses seccomp, as on "
-                                                           "Windows and macOS; “seccomp” uses it for Python too."),
+                                                           "Windows; “seccomp” uses it for Python too."),
                                        {u"auto"_s, u"portable"_s, u"seccomp"_s}, u"auto"_s);
     Option reportFormat = listedAs(Listing::Own, common.format);
     reportFormat.choices << u"junit"_s;
@@ -639,7 +639,8 @@ QList<CommandSpec> assignmentRows(const CommonOptions &common)
          .summary = CommandLineText::tr("test a Python file as the course does"),
          .description = CommandLineText::tr(
              "Runs all checks of an assignment on a Python file, and supplies the module services. The formats and exit codes "
-             "are those of attack --program: 1 if a failure is found, and 3 if the file cannot be tested."),
+             "are those of attack --program: 1 if a failure is found, 2 if the file or Python is missing, and 3 if the test "
+             "cannot run."),
          .example = u"outbox.py"_s,
          .options = {pathArgument(u"file"_s, u"FILE"_s, CommandLineText::tr("The file to test."), true),
                      choiceOption(u"assignment"_s, u"NAME"_s,
@@ -684,15 +685,16 @@ CommandSpec gradeRow(const CommonOptions &common)
         flagOption(u"yes"_s, CommandLineText::tr("Do not ask for confirmation in a terminal.")),
         flagOption(u"bom"_s, CommandLineText::tr("Start CSV output with a UTF-8 byte-order mark, for Excel.")),
         integerOption(u"seed"_s, CommandLineText::tr("Seed for the random histories."), {0, kLargestInteger}, 1)};
-    return {.name = u"grade"_s,
-            .summary = CommandLineText::tr("test the programs of a class and write feedback pages"),
-            .description = CommandLineText::tr(
-                "Tests each student’s program as attack --program does, with power cuts. Prints one row per student and writes a "
-                "feedback page for each. The programs run with your permissions, without a sandbox. The exit code is 0 whatever "
-                "the scores, 1 if no program is found, and 3 if a problem on this computer prevented a grade."),
-            .example = u"submissions.zip --format csv"_s,
-            .options = own + OptionList{common.format, common.journal} + common.request,
-            .run = gradeCommand};
+    return {
+        .name = u"grade"_s,
+        .summary = CommandLineText::tr("test the programs of a class and write feedback pages"),
+        .description = CommandLineText::tr(
+            "Tests each student’s program with all checks of the assignment. Prints one row per student and writes a "
+            "feedback page for each. The programs run with your permissions, without a sandbox. The exit code is 0 whatever "
+            "the scores, 1 if no program is found, 2 for a usage error, and 3 if a problem on this computer prevented a grade."),
+        .example = u"submissions.zip --format csv"_s,
+        .options = own + OptionList{common.format, common.journal} + common.request,
+        .run = gradeCommand};
 }
 
 Option savedRunsArgument(const QString &valueName)

@@ -243,6 +243,10 @@ private:
         printGrades(m_grades, m_call, m_options);
         std::fflush(stdout);
         complain(gradingTotalsText(m_grades, m_submissions.size()));
+        if (!m_call.has(u"lenient-durability") && std::ranges::any_of(m_grades, &GradeRecord::isAtRisk))
+            complain(
+                CommandLineText::tr("Some programs pass only the lenient durability rule. Add --strict-durability to grade as "
+                                    "the course and the window do."));
         if (const auto edited = std::ranges::count_if(m_grades, [](const GradeRecord &one) { return !one.edit.isEmpty(); }))
             complain(CommandLineText::tr("Submissions with a score or comment from the window: %1").arg(edited));
         if (m_storeError)

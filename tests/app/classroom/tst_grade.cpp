@@ -304,7 +304,9 @@ private Q_SLOTS:
             if (histories.isAbridged())
                 return firstRowOf({{"ada.html", handIn}}, isStrict);
             const QStringList rule = isStrict ? QStringList{"--assignment", "handler"} : QStringList();
-            return rowsOf(grade({{"ada.html", handIn}}, rule + QStringList{"--format", "json"})).first().toObject();
+            const Ended graded = grade({{"ada.html", handIn}}, rule + QStringList{"--format", "json"});
+            QTest::qCompare(graded.err.contains("Add --strict-durability"), !isStrict, "the hint", "lenient", __FILE__, __LINE__);
+            return rowsOf(graded).first().toObject();
         };
         const QJsonObject row = rowUnder(true);
         QCOMPARE(row["power_cut"].toString(), "failed");
