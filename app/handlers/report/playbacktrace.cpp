@@ -24,9 +24,12 @@ QString statementCaption(const Playback::Event &event)
                                           QRegularExpression::CaseInsensitiveOption);
     static const QRegularExpression mode(uR"(\ABEGIN (IMMEDIATE|EXCLUSIVE|DEFERRED)\b)"_s,
                                          QRegularExpression::CaseInsensitiveOption);
+    static const QRegularExpression conflictClause(uR"(\AINSERT OR (?:IGNORE|REPLACE)\b)"_s,
+                                                   QRegularExpression::CaseInsensitiveOption);
     const QString sql = event.detail.section(u" → "_s, 0, 0);
     const QString object = event.label == u"BEGIN" ? mode.match(sql).captured(1).toUpper() : table.match(sql).captured(1);
-    return QString(event.label + u' ' + object).trimmed();
+    const QString verb = conflictClause.match(sql).captured().toUpper();
+    return QString((verb.isEmpty() ? event.label : verb) + u' ' + object).trimmed();
 }
 
 class PlaybackTraceBuilder
@@ -34,7 +37,9 @@ class PlaybackTraceBuilder
 public:
     explicit PlaybackTraceBuilder(const Playback &playback)
         : m_playback(playback), m_assignment(*playback.assignment),
-          m_isRace(std::ranges::count(playback.events, 1, &Playback::Event::process) > 0)
+          m_isRace(std::ranges::count(playback.events, 1, &Playback::Event::process) > 0),
+          m_reusesLanes(
+              std::ranges::any_of(playback.events, [](const auto &event) { return event.processNumber() != event.process + 1; }))
     {
         const bool isClientProgram = m_assignment.entry == EntryPoint::Send;
         m_client = m_writer.lane({.title = isClientProgram ? TimelineText::tr("caller") : TimelineText::tr("client")});
@@ -57,20 +62,19 @@ private:
     using Kind = TraceRow::Kind;
     using Bar = TraceBar::State;
 
-    static TraceLane processLane(const Playback::Event &event)
+    TraceLane processLane(const Playback::Event &event) const
     {
-        const bool isRelay = event.entry == EntryPoint::Relay;
-        return {.kind = isRelay ? TraceLane::Kind::Relay : TraceLane::Kind::Worker,
+        return {.kind = event.entry == EntryPoint::Relay ? TraceLane::Kind::Relay : TraceLane::Kind::Worker,
                 .slot = event.process,
-                .title = isRelay ? TimelineText::tr("relay") : TimelineText::tr("process")};
+                .title = nameOf(event, m_isRace && !m_reusesLanes)};
     }
 
-    QString actorOf(const Playback::Event &event) const
+    static QString nameOf(const Playback::Event &event, bool isNumbered)
     {
-        if (!m_isRace)
-            return processLane(event).title;
-        return (event.entry == EntryPoint::Relay ? TimelineText::tr("relay %1") : TimelineText::tr("process %1"))
-            .arg(event.processNumber());
+        const bool isRelay = event.entry == EntryPoint::Relay;
+        if (!isNumbered)
+            return isRelay ? TimelineText::tr("relay") : TimelineText::tr("process");
+        return (isRelay ? TimelineText::tr("relay %1") : TimelineText::tr("process %1")).arg(event.processNumber());
     }
 
     /// The relay leaves the two usual tables alone, so its commits name what they change.
@@ -146,7 +150,7 @@ private:
                      .event = index,
                      .lastEvent = index,
                      .lane = lane,
-                     .actor = actorOf(event),
+                     .actor = nameOf(event, m_isRace),
                      .caption = event.label,
                      .client = 0,
                      .attempt = playbackAttemptOf(m_playback, index),
@@ -176,7 +180,10 @@ private:
             row.detail = inOneLine(event.found, 60);
             bar = isOpenAfter(index) ? Bar::InTransaction : Bar::Working;
             break;
-        case EventKind::Commit: row.kind = Kind::Step; break;
+        case EventKind::Commit:
+            row.kind = Kind::Step;
+            bar = bar == Bar::InTransaction ? Bar::Working : bar;
+            break;
         case EventKind::Call:
             row.kind = Kind::Step;
             describeCall(event.call.value_or(ServiceCall()), row);
@@ -242,19 +249,21 @@ private:
                next->kind != EventKind::PowerCut;
     }
 
-    /// A BEGIN that has to wait has no transaction yet.
+    /// A BEGIN that has to wait has no transaction yet, and a COMMIT that has to wait still has one.
     bool isOpenAfter(int index) const
     {
         const Playback::Event &event = m_playback.events[index];
         const Playback::Event *next = nextOf(index);
         const bool ends = event.label == u"COMMIT" || event.label == u"END" ||
                           (event.label == u"ROLLBACK" && !event.detail.contains(u" TO ", Qt::CaseInsensitive));
-        return event.isInTransaction && !ends && !(event.label == u"BEGIN" && next && next->kind == EventKind::Wait);
+        const bool waits = next && next->kind == EventKind::Wait;
+        return event.isInTransaction && (waits ? event.label != u"BEGIN" : !ends);
     }
 
     const Playback &m_playback;
     const Assignment &m_assignment;
     bool m_isRace;
+    bool m_reusesLanes; ///< Processes with different numbers take turns in a lane.
     TraceWriter m_writer;
     int m_client = 0, m_database = 0, m_service = 0; ///< Lanes.
     std::optional<QString> m_lastKey;

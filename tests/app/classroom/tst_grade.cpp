@@ -305,7 +305,7 @@ private Q_SLOTS:
                 return firstRowOf({{"ada.html", handIn}}, isStrict);
             const QStringList rule = isStrict ? QStringList{"--assignment", "handler"} : QStringList();
             const Ended graded = grade({{"ada.html", handIn}}, rule + QStringList{"--format", "json"});
-            QTest::qCompare(graded.err.contains("Add --strict-durability"), !isStrict, "the hint", "lenient", __FILE__, __LINE__);
+            [&] { QCOMPARE(graded.err.contains("Add --strict-durability"), !isStrict); }();
             return rowsOf(graded).first().toObject();
         };
         const QJsonObject row = rowUnder(true);

@@ -354,6 +354,34 @@ private Q_SLOTS:
             QVERIFY(!trace.rows[i].isHighlighted() || trace.rows[i].provenAt > i);
         }
     }
+
+    void aRaceOfProgramsShowsWhoHoldsItsTransaction()
+    {
+        using Played = Playback::Event::Kind;
+        Playback playback;
+        playback.tables.resize(1);
+        const auto add = [&playback](Played kind, int process, const QString &sql = {}) {
+            Playback::Event &event = playback.events.emplace_back();
+            event.kind = kind;
+            event.process = process;
+            event.label = sql.section(u' ', 0, 0);
+            event.detail = sql;
+            event.isInTransaction = !sql.isEmpty();
+        };
+        add(Played::Request, 0);
+        add(Played::Request, 1);
+        add(Played::Statement, 1, "INSERT OR IGNORE INTO requests VALUES(1)");
+        add(Played::Statement, 1, "COMMIT");
+        add(Played::Wait, 1);
+        add(Played::Commit, 1);
+        const RunTrace trace = buildTrace(playback);
+        const auto holdsTransaction = [&trace](int row) {
+            return std::ranges::count(trace.rows[row].bars, TraceBar::State::InTransaction, &TraceBar::below) == 1;
+        };
+        QCOMPARE(trace.lanes[trace.rows[2].lane].title, "process 2");
+        QCOMPARE(trace.rows[2].caption, "INSERT OR IGNORE requests");
+        QVERIFY(holdsTransaction(3) && holdsTransaction(4) && !holdsTransaction(5));
+    }
 };
 
 RETRYLAB_TEST(TestRunTrace)
