@@ -2426,7 +2426,7 @@
     </message>
     <message>
         <source>only %1</source>
-        <translation>%1만 실행</translation>
+        <translation>%1에서만 실행</translation>
     </message>
     <message>
         <source>from %1</source>
@@ -12450,7 +12450,7 @@ email</source>
     </message>
     <message>
         <source>key taken</source>
-        <translation>키 선점됨</translation>
+        <translation>키가 이미 있음</translation>
     </message>
     <message>
         <source>failed: %1</source>
@@ -19864,7 +19864,7 @@ any level</source>
     </message>
     <message>
         <source>a step of the failing run</source>
-        <translation>실패한 실행의 한 단계</translation>
+        <translation>실패한 실행에 포함된 단계</translation>
     </message>
     <message>
         <source>Details of the selected student</source>

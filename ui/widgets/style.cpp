@@ -7,6 +7,7 @@
 #include <QPainter>
 #include <QStyleFactory>
 #include <QStyleOption>
+#include <QPlainTextEdit>
 
 #include <cmath>
 
@@ -227,7 +228,8 @@ void Style::drawPrimitive(PrimitiveElement element, const QStyleOption *option, 
         return paintButtonPanel(*painter, *option, widget);
     QProxyStyle::drawPrimitive(element, option, painter, widget);
     const Colors &colors = colorsOf(option->palette);
-    if (colors.dark && element == PE_FrameLineEdit && !option->state.testFlag(State_HasFocus)) {
+    const bool isTextField = element == PE_FrameLineEdit || (element == PE_Frame && qobject_cast<const QPlainTextEdit *>(widget));
+    if (colors.dark && isTextField && !option->state.testFlag(State_HasFocus)) {
         painter->save();
         painter->setPen(colors.line);
         painter->setBrush(Qt::NoBrush);

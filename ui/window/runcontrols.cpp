@@ -274,7 +274,7 @@ void RunControls::askBeforeDeleting(const Experiment &experiment, int pace, cons
                         .arg(QFileInfo(m_session.file()).fileName(), QLocale().toString(rows.jobs), QLocale().toString(rows.records)),
                     QMessageBox::Cancel, m_window);
     ask.setTextFormat(Qt::PlainText);
-    ask.setInformativeText(tr("To keep the rows, untick “Empty the tables first”, or open another lab file."));
+    ask.setInformativeText(tr("To keep the rows, untick “Empty the tables first” under More settings, or open another lab file."));
     const QPushButton *empty = ask.addButton(tr("Empty tables"), QMessageBox::DestructiveRole);
     ask.setDefaultButton(QMessageBox::Cancel); // Whoever only presses Enter loses nothing.
     ask.exec();

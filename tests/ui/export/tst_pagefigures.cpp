@@ -285,7 +285,7 @@ private Q_SLOTS:
 
     SLOW void theTableOfSettingsIsNotHeadedByTheVerdictOfOne()
     {
-        const FigureContent content = contentOf("durability");
+        const FigureContent content = contentNamed("durability");
         const FigureDialog dialog(content, Scheme::Light);
         auto *commit = dialog.findChild<QCheckBox *>(figurePartId(FigurePart::Commit));
         dialog.findChild<QCheckBox *>(figurePartId(FigurePart::Levels))->setChecked(true);

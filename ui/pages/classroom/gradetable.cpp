@@ -132,7 +132,7 @@ void GradeTable::setColumnWidths()
     setColumnWidth(0, std::min(columnWidth(0) + em, 14 * em));
     for (int column = 1; column + 1 < columnCount(); ++column) {
         const bool isScore = column == m_grades.assignment->stageList.size() + 1;
-        setColumnWidth(column, std::max(header()->sectionSizeHint(column), isScore ? 3 * em : statusWidth));
+        setColumnWidth(column, std::max(header()->sectionSizeHint(column) + em / 2, isScore ? 3 * em : statusWidth));
     }
 }
 

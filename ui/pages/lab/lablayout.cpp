@@ -33,7 +33,8 @@ namespace {
 constexpr int kSidebarWidth = 20, kLeastTablesWidth = 25;
 constexpr int kWidthForSidebar = 104; ///< On a narrower page, the sidebar goes below the trace.
 constexpr int kWidthForLargeTrace = 104;
-constexpr int kLeastFullHeight = 52; ///< Of the window.
+
+constexpr int kLinesForLevelNote = 38, kLinesForGuarantees = 43; ///< The height of the window that each needs.
 
 constexpr int kTablesPercent = 28;
 constexpr int kHeaderPercent = 30; ///< Of a presentation's height.
@@ -277,9 +278,9 @@ void LabLayout::placeHeader()
 /// In a low window, the guarantees go below the tables, so that the kill points keep their room.
 void LabLayout::placeGuarantees()
 {
-    const bool isLow = m_page.window()->height() < kLeastFullHeight * m_page.fontInfo().pixelSize();
-    m_columns.setup->setCompact(isLow);
-    const QWidget *place = isLow ? m_columns.tables->widget() : m_columns.setup;
+    const int lines = m_page.window()->height() / m_page.fontMetrics().height();
+    m_columns.setup->setCompact(lines < kLinesForLevelNote);
+    const QWidget *place = lines < kLinesForGuarantees ? m_columns.tables->widget() : m_columns.setup;
     QBoxLayout &box = boxOf(m_isPresenting ? m_presentedHeader : place);
     if (QWidget *guarantees = &m_columns.setup->guarantees(); box.indexOf(guarantees) < 0)
         moveInto(box, box.count(), guarantees);

@@ -129,6 +129,7 @@ void WhyPanel::update()
     m_text->setWhatsThis(tr("Explains the outcome of the selected request, and its cause if one is known."));
     write();
     const QString link = tr("Open the lesson");
+    m_lessonLink->clear(); // The label keeps the link colour of the last theme while its text is unchanged.
     m_lessonLink->setText(QStringLiteral("<a href=\"lesson\">%1</a>").arg(link.toHtmlEscaped()));
     m_lessonLink->setAccessibleName(link);
     m_lessonLink->setWhatsThis(link);
