@@ -1827,10 +1827,6 @@
         <translation>경고: 성공 응답을 받은 요청이 %1건보다 적어 전원을 차단하지 않았습니다</translation>
     </message>
     <message>
-        <source>How the program is followed. “portable” never uses seccomp, as on Windows and macOS; “seccomp” uses it for Python too.</source>
-        <translation>프로그램을 추적하는 방법입니다. “portable”은 Windows와 macOS에서처럼 seccomp를 쓰지 않고, “seccomp”는 Python에도 seccomp를 씁니다.</translation>
-    </message>
-    <message>
         <source>Folder for the feedback pages.</source>
         <translation>피드백 페이지를 저장할 폴더.</translation>
     </message>
@@ -1907,10 +1903,6 @@
         <translation>전원 차단을 시뮬레이션하고, 마지막 커밋까지 남아야 통과로 봅니다. DELETE 모드에서는 synchronous=EXTRA가 필요합니다.</translation>
     </message>
     <message>
-        <source>Tests each student’s program as attack --program does, with power cuts. Prints one row per student and writes a feedback page for each. The programs run with your permissions, without a sandbox. The exit code is 0 whatever the scores, 1 if no program is found, and 3 if a problem on this computer prevented a grade.</source>
-        <translation>각 학생의 프로그램을 attack --program과 같은 방법으로 전원 차단까지 검사합니다. 학생마다 한 행을 출력하고 피드백 페이지를 만듭니다. 프로그램은 샌드박스 없이 사용자의 권한으로 실행됩니다. 종료 코드는 점수와 관계없이 0이며, 프로그램이 없으면 1, 이 컴퓨터의 문제로 채점하지 못한 학생이 있으면 3입니다.</translation>
-    </message>
-    <message>
         <source>To finish, grade a folder with these students: %1</source>
         <translation>마저 채점하려면 다음 학생만 모은 폴더를 채점하세요: %1</translation>
     </message>
@@ -1937,10 +1929,6 @@
     <message>
         <source>test a Python file as the course does</source>
         <translation>학습 과정과 같은 방식으로 Python 파일을 테스트합니다</translation>
-    </message>
-    <message>
-        <source>Runs all checks of an assignment on a Python file, and supplies the module services. The formats and exit codes are those of attack --program: 1 if a failure is found, and 3 if the file cannot be tested.</source>
-        <translation>Python 파일에 과제의 모든 검사를 실행하며, services 모듈은 직접 제공합니다. 출력 형식과 종료 코드는 attack --program과 같습니다. 실패를 찾으면 1, 파일을 테스트할 수 없으면 3입니다.</translation>
     </message>
     <message>
         <source>The file to test.</source>
@@ -2069,6 +2057,22 @@
     <message>
         <source>see which faults a design survives</source>
         <translation>설계가 어떤 장애를 견디는지 봅니다</translation>
+    </message>
+    <message>
+        <source>How the program is followed. “portable” never uses seccomp, as on Windows; “seccomp” uses it for Python too.</source>
+        <translation>프로그램을 추적하는 방법입니다. “portable”은 Windows에서처럼 seccomp를 쓰지 않고, “seccomp”는 Python에도 seccomp를 씁니다.</translation>
+    </message>
+    <message>
+        <source>Runs all checks of an assignment on a Python file, and supplies the module services. The formats and exit codes are those of attack --program: 1 if a failure is found, 2 if the file or Python is missing, and 3 if the test cannot run.</source>
+        <translation>Python 파일에 과제의 모든 검사를 실행하며, services 모듈은 직접 제공합니다. 출력 형식과 종료 코드는 attack --program과 같습니다. 실패를 찾으면 1, 파일이나 Python이 없으면 2, 테스트를 실행할 수 없으면 3입니다.</translation>
+    </message>
+    <message>
+        <source>Tests each student’s program with all checks of the assignment. Prints one row per student and writes a feedback page for each. The programs run with your permissions, without a sandbox. The exit code is 0 whatever the scores, 1 if no program is found, 2 for a usage error, and 3 if a problem on this computer prevented a grade.</source>
+        <translation>각 학생의 프로그램에 과제의 모든 검사를 실행합니다. 학생마다 한 행을 출력하고 피드백 페이지를 만듭니다. 프로그램은 샌드박스 없이 사용자의 권한으로 실행됩니다. 종료 코드는 점수와 관계없이 0이며, 프로그램이 없으면 1, 사용법이 틀리면 2, 이 컴퓨터의 문제로 채점하지 못한 학생이 있으면 3입니다.</translation>
+    </message>
+    <message>
+        <source>Some programs pass only the lenient durability rule. Add --strict-durability to grade as the course and the window do.</source>
+        <translation>완화된 지속성 기준만 통과한 프로그램이 있습니다. 학습 과정이나 창과 같은 기준으로 채점하려면 --strict-durability를 지정하세요.</translation>
     </message>
 </context>
 <context>
@@ -18807,10 +18811,6 @@ any level</source>
         <translation>테이블을 비울까요?</translation>
     </message>
     <message>
-        <source>To keep the rows, untick “Empty the tables first”, or open another lab file.</source>
-        <translation>행을 유지하려면 ‘먼저 테이블 비움’을 끄거나 다른 실험 파일을 여세요.</translation>
-    </message>
-    <message>
         <source>Step back</source>
         <translation>한 단계 뒤로</translation>
     </message>
@@ -18917,6 +18917,10 @@ any level</source>
     <message>
         <source>Lab clock</source>
         <translation>실험 시계</translation>
+    </message>
+    <message>
+        <source>To keep the rows, untick “Empty the tables first” under More settings, or open another lab file.</source>
+        <translation>행을 유지하려면 ‘추가 설정’에서 ‘먼저 테이블 비움’을 끄거나 다른 실험 파일을 여세요.</translation>
     </message>
 </context>
 <context>
