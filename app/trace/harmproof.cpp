@@ -93,8 +93,11 @@ public:
         add(m_cause.observed, isReuse ? TimelineText::tr("a second operation") : TimelineText::tr("a duplicate"));
     }
 
-    void addLoss(const Evidence &evidence)
+    /// `now` is the number of events so far.
+    void addLoss(const Evidence &evidence, qsizetype now)
     {
+        if (m_cause.fault < 0 && m_cause.observed < 0) // A lookup alone does no harm; only the final state shows it.
+            m_provenAt = now;
         addFault();
         if (m_cause.kind == CauseKind::Overwritten) // Its own attempts were right at the time.
             return;
@@ -203,7 +206,7 @@ QList<HarmProof> harmProofs(const QList<Event> &events, const Moment &now, int r
         if (cause.harm == Verdict::Duplicate || cause.harm == Verdict::ReusedId)
             proof.addRepetition();
         else if (isSettled || cause.kind == CauseKind::Overwritten)
-            proof.addLoss(assessed.evidence);
+            proof.addLoss(assessed.evidence, now.assessment().eventCount());
     }
     if (const QList<Counted> missing = missingEffects(assessed.evidence);
         proofs.isEmpty() && isSettled && !missing.isEmpty() && history.acknowledgedAt >= 0)

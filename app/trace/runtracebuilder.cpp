@@ -221,7 +221,7 @@ private:
         case EventKind::ClientTimedOut:
         case EventKind::ClientBacksOff:
         case EventKind::ClientGaveUp: addClientEvent(event); break;
-        case EventKind::StepBlocked: addLockWait(event); break;
+        case EventKind::StepBlocked: addForProcess(Kind::Step, event, stepCaption(event)).detail = lockWaitText(); break;
         case EventKind::StepDone: addStep(event); break;
         case EventKind::CallSent: addCall(event); break;
         case EventKind::CallAnswered: addCallAnswer(event); break;
@@ -254,7 +254,7 @@ private:
         case EventKind::KillPointMissed:
         case EventKind::TrafficStopped: break;
         }
-        if (m_changes.hasUnshownRows(m_at)) // A lock had kept an earlier commit from being read.
+        if (m_hasSentRequest && m_changes.hasUnshownRows(m_at)) // A lock had kept an earlier commit from being read.
             showRows(addState(TimelineText::tr("the file is read again")));
     }
 #pragma GCC diagnostic pop
@@ -391,7 +391,8 @@ private:
     void addRequest(const Event &event)
     {
         const Stored before = m_changes.storedAt(m_at), stored = m_changes.storedAt(m_at + 1);
-        if (m_changes.hasUnshownRows(m_at))
+        const bool isFirst = !std::exchange(m_hasSentRequest, true);
+        if (m_changes.hasUnshownRows(m_at) || (isFirst && !stored.hasSameRows({})))
             showRows(addState(TimelineText::tr("rows of an earlier run")));
         if (stored.emails > before.emails)
             showEffects(addState(TimelineText::tr("effects of an earlier run")), false);
@@ -530,12 +531,15 @@ private:
         return stepLine(m_experiment.design, stepOf(event));
     }
 
-    void addLockWait(const Event &event)
+    QString lockWaitText() const
     {
-        const int limit = m_experiment.file.lockWaitMs;
-        addForProcess(Kind::Step, event, stepCaption(event)).detail = limit > 0 ? TimelineText::tr("waits for the lock, up to %1")
-                                                                                      .arg(durationText(limit))
-                                                                                : TimelineText::tr("locked");
+        const int limit = m_experiment.file.lockWaitMs, holder = m_index.lockHolderAt(m_at);
+        if (holder < 0)
+            return limit > 0 ? TimelineText::tr("waits for the lock, up to %1").arg(durationText(limit))
+                             : TimelineText::tr("locked");
+        const QString name = m_now.workers()[holder].relay ? relayLane(holder).title : processName(m_experiment, holder, false);
+        return limit > 0 ? TimelineText::tr("waits for the lock held by %1, up to %2").arg(name, durationText(limit))
+                         : TimelineText::tr("locked by %1").arg(name);
     }
 
     void addStep(const Event &event)
@@ -634,7 +638,7 @@ private:
         else if (const QString text = callAnswerText(*event.call, answer); !text.isEmpty())
             TraceChanges::show(row, serviceLane(*event.call), text,
                                event.call->kind == protocol::Call::Kind::Keep ? Change::Stored : Change::Unchanged);
-        else
+        else if (!event.relay || m_index.requestOf(m_at) >= 0) // An earlier run's message is not among the traced emails.
             showEffects(row, event.call->kind == protocol::Call::Kind::Charge);
     }
 
@@ -760,7 +764,7 @@ private:
         } else if (!clearsCache || (event.changes && !event.changes->rows.isEmpty())) {
             TraceRow &row = addState(isExpiry ? TimelineText::tr("records are purged")
                                               : TimelineText::tr("the records are deleted"));
-            row.detail = isExpiry || m_changes.shown().rows.records > 0 || m_requests.isEmpty()
+            row.detail = isExpiry || m_changes.storedAt(m_at).rows.records > 0 || m_requests.isEmpty()
                              ? time
                              : TimelineText::tr("this request had none");
             showRows(row);
@@ -829,7 +833,8 @@ private:
     QHash<int, int> m_rowOfEvent;
     QHash<int, Process> m_processes;
     std::optional<std::pair<MessageKey, int>> m_lastSent; ///< With its row.
-    int m_queued = 0;                                     ///< Requests that wait for a worker.
+    bool m_hasSentRequest = false;
+    int m_queued = 0; ///< Requests that wait for a worker.
     struct LastKill
     {
         int row = -2;

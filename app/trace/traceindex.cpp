@@ -17,13 +17,26 @@ int reconciledRequestOf(const Event &event, const Moment &after)
     return refunded == after.charges().end() ? -1 : after.assessment().indexOf(refunded->origin);
 }
 
+int lockHolderOf(const Event &blocked, const Moment &after)
+{
+    for (int worker = 0; worker < after.workers().size(); ++worker) {
+        if (worker != blocked.worker && after.workers()[worker].txn == protocol::TxnState::Write)
+            return worker;
+    }
+    return -1;
+}
+
 } // namespace
 
 void TraceIndex::add(const Event &event, const Moment &after)
 {
     const int index = int(m_requestOfEvent.size());
     const Assessment &assessment = after.assessment();
+    const qsizetype knownRequests = m_requests.size();
     m_requests.resize(assessment.requestCount());
+    noteEarlierRecords(event, index);
+    if (event.kind == EventKind::StepBlocked)
+        m_lockHolders.insert(index, lockHolderOf(event, after));
     const int request = attribute(event, after);
     m_requestOfEvent << request;
     if (isRetry(m_actions.read(event, after.experiment())))
@@ -44,12 +57,47 @@ void TraceIndex::add(const Event &event, const Moment &after)
                             .unsent = evidence.unsent,
                             .emails = evidence.mails,
                             .charges = evidence.charges};
+        if (changed >= knownRequests)
+            addEarlierRows(changed, stored, assessment);
         if (stored == storedAt(changed, index + 1))
             continue;
         m_requests[changed].changes.append({index, stored});
         if (changed != request)
             m_requests[changed].events << index;
     }
+}
+
+void TraceIndex::noteEarlierRecords(const Event &event, int index)
+{
+    if (!event.changes)
+        return;
+    if (event.kind == EventKind::RunStarted) {
+        for (const RecordRow &record : event.changes->rows.recordsAdded)
+            m_earlierRecords.insert(record.rowid, record);
+    }
+    for (const qint64 rowid : event.changes->rows.recordsRemoved) {
+        if (m_earlierRecords.contains(rowid)) {
+            const RecordRow record = m_earlierRecords.take(rowid);
+            m_removedRecords.insert(record.rid, {index, record});
+        }
+    }
+}
+
+/// The assessment knows a request only once it is sent. By then, the record that an earlier run left for it may be gone.
+void TraceIndex::addEarlierRows(int request, const Stored &atFirstSend, const Assessment &assessment)
+{
+    Indexed &own = m_requests[request];
+    Stored stored{.rows = atFirstSend.rows, .isInProgress = atFirstSend.isInProgress, .unsent = atFirstSend.unsent};
+    for (const RemovedRecord &removed : m_removedRecords.values(assessment.requests()[request].request.rid)) { // Latest first.
+        if (assessment.indexOf(ownerOf(removed.row)) != request)
+            continue;
+        own.changes.prepend({removed.event, stored});
+        own.events.prepend(removed.event);
+        ++stored.rows.records;
+        stored.isInProgress |= !removed.row.result;
+    }
+    if (stored != Stored())
+        own.changes.prepend({0, stored});
 }
 
 int TraceIndex::attribute(const Event &event, const Moment &after)

@@ -40,7 +40,10 @@ public:
     const QList<int> &sharedEvents() const { return m_sharedEvents; }
     /// Whether the event is a retry that the user has sent.
     bool isSentByUser(int event) const { return m_manualRetries.contains(event); }
+    /// Rows of an earlier run count from the start, not from when their request is sent.
     Stored storedAt(int request, qsizetype position) const;
+    /// The other worker that holds the write lock when this event is blocked, or -1 if none is known to.
+    int lockHolderAt(int event) const { return m_lockHolders.value(event, -1); }
 
 private:
     struct Indexed
@@ -49,6 +52,14 @@ private:
         QList<std::pair<int, Stored>> changes;
     };
 
+    struct RemovedRecord
+    {
+        int event = 0;
+        RecordRow row;
+    };
+
+    void noteEarlierRecords(const Event &event, int index);
+    void addEarlierRows(int request, const Stored &atFirstSend, const Assessment &assessment);
     int attribute(const Event &event, const Moment &after);
     int requestOfNextMessage(const Moment &after);
 
@@ -56,6 +67,9 @@ private:
     QList<int> m_requestOfEvent;
     QList<int> m_sharedEvents;
     QHash<int, int> m_requestOfClient, m_requestOfWorker;
+    QHash<int, int> m_lockHolders;                       ///< By event.
+    QHash<qint64, RecordRow> m_earlierRecords;           ///< Those of an earlier run that still exist, by rowid.
+    QMultiHash<QString, RemovedRecord> m_removedRecords; ///< The others, by request ID.
     UserActionTracker m_actions;
     QSet<int> m_manualRetries;
     int m_requestOfLastKill = -1;

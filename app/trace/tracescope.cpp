@@ -60,7 +60,9 @@ QList<int> clientsWithLanes(const Moment &now, const QList<int> &requests)
         const RequestHistory &history = now.assessment().history(request);
         for (const RequestHistory::Effect &effect : history.effects)
             add(history.attempts.value(effect.attempt).client);
-        for (const RequestHistory::Attempt &attempt : history.attempts)
+    }
+    for (const int request : requests) {
+        for (const RequestHistory::Attempt &attempt : now.assessment().history(request).attempts)
             add(attempt.crashed && !attempt.isFinished ? attempt.client : -1);
         add(now.assessment().requests()[request].client);
     }

@@ -375,6 +375,7 @@ private:
                                       says(row, QStringLiteral("job %1\\b").arg(*event.reply->result)),
                                   "a reply has its result");
         case Type::Executed: return isTraced(fact.request) ? checkStep(row, event) : void();
+        case Type::Wait: return checkLockHolder(row, fact);
         case Type::Backoff: return requireWording(row.count > 1 || event.ms == 0 || showsTime(row), "a backoff shows its time");
         case Type::Kill:
         case Type::PowerCut: return checkPlaceOfCrash(row, fact);
@@ -398,6 +399,18 @@ private:
         requireWording(facts.found != true || !says(row, "no record"), "a lookup that found a record does not deny it");
         require(facts.error.isEmpty() || !row.detail.isEmpty(), "a failed step says so");
         require(!facts.called || m_trace.lanes.value(row.target).kind == Lane::Service, "a call goes to its service");
+    }
+
+    void checkLockHolder(const TraceRow &row, const Fact &wait)
+    {
+        static const QRegularExpression holder("by (?:worker|consumer) (\\d+)");
+        const QRegularExpressionMatch named = holder.match(row.detail);
+        const int worker = named.captured(1).toInt() - 1;
+        const auto holdsLock = [&](const RunHistory::Work &work) {
+            return work.worker == worker && worker != eventOf(wait).worker && work.isInTransaction(wait.first);
+        };
+        require(!named.hasMatch() || std::ranges::any_of(m_history.attempts(), holdsLock),
+                "the holder of a lock is another worker in a transaction");
     }
 
     void checkPlaceOfCrash(const TraceRow &row, const Fact &crash)
@@ -483,13 +496,13 @@ private:
             }
         }
         for (const RunHistory::Work &work : m_history.attempts()) {
-            // A relay's round belongs to no request until it has picked a message.
+            // A relay's round belongs to no request until it has picked a message, or if an earlier run left that message.
             const int picked = owner >= 0 ? work.start : work.transactions.value(0, {RunHistory::never, false}).first;
             const bool isOwn = isTraced(work.request);
             if (work.client != owner)
                 continue;
             least += isOwn && picked < early && late <= work.lastAction ? 1 : 0;
-            most += (isOwn || early <= picked) && work.start < late && early <= work.end ? 1 : 0;
+            most += (isOwn || work.request < 0 || early <= picked) && work.start < late && early <= work.end ? 1 : 0;
             leastThick += isOwn && work.isInTransaction(early) && work.isInTransaction(late) ? 1 : 0;
             mostThick += isOwn && (work.isInTransaction(early) || work.isInTransaction(late)) ? 1 : 0;
         }

@@ -155,6 +155,23 @@ private Q_SLOTS:
         verify(m_runs.playRandom(seed));
     }
 
+    void rareRunsMatchTheirEvents_data()
+    {
+        QTest::addColumn<int>("seed");
+        QTest::newRow("a reused ID in a large race") << 1189;
+        QTest::newRow("an earlier run's record is deleted before its request is sent") << 1236;
+        QTest::newRow("the relay sends an earlier run's message") << 1503;
+        QTest::newRow("an earlier run's record expires before its request is sent") << 1652;
+        QTest::newRow("a lookup finds its own uncommitted record") << 1891;
+    }
+    void rareRunsMatchTheirEvents()
+    {
+        QFETCH(int, seed);
+        const Recording run = m_runs.playRandom(seed);
+        verify(run);
+        QVERIFY(!buildTrace(run).text().contains("send message → 0 emails"));
+    }
+
     void theOracleRejectsFalseTraces()
     {
         const RunHistory history(m_runs.play(LabTest::experiment(u"effect-first", "before-insert-record")));
@@ -230,6 +247,14 @@ private Q_SLOTS:
         QCOMPARE(replies, (QStringList{"KEY_TAKEN", "KEY_TAKEN", "NEW", "REPLAY", "REPLAY"}));
         QCOMPARE(rowsOf(trace, Kind::Request).size(), 5);
         QCOMPARE(trace.rows.size(), 21);
+    }
+
+    void aBlockedStepNamesTheHolderOfTheLock()
+    {
+        Experiment experiment = race(u"one-commit", 2);
+        QVERIFY(traceOf(experiment).text().contains("worker 2: BEGIN IMMEDIATE, waits for the lock held by worker 1"));
+        experiment.file.lockWaitMs = 0;
+        QVERIFY(traceOf(experiment).text().contains("worker 2: BEGIN IMMEDIATE, locked by worker 1"));
     }
 
     void bothEmailsOfARaceAreVisible()
