@@ -1,6 +1,17 @@
 #include "model/state/networkstate.h"
 
+#include <algorithm>
+
 namespace retrylab {
+
+namespace {
+
+bool isMessageOf(const NetworkState::Message &message, const Event &event)
+{
+    return message.client == event.client && message.tryNo == event.tryNo && message.request == *event.request;
+}
+
+} // namespace
 
 void NetworkState::apply(const Event &event, const Experiment &experiment, const WorkerStatus &worker, int operation)
 {
@@ -10,9 +21,12 @@ void NetworkState::apply(const Event &event, const Experiment &experiment, const
         break;
     case EventKind::RequestReceived:
         if (!worker.relay)
-            remove(event, false);
+            receive(event);
         break;
     case EventKind::RequestQueued:
+        if (const qsizetype index = indexOf(event, false); index >= 0)
+            m_queued.append(m_messages.takeAt(index));
+        break;
     case EventKind::RequestLost: remove(event, false); break;
     case EventKind::Replied: remove(event, true); break;
     case EventKind::MessageHeld:
@@ -24,6 +38,8 @@ void NetworkState::apply(const Event &event, const Experiment &experiment, const
             m_messages.insert(index + 1, m_messages.value(index));
         break;
     case EventKind::Killed:
+        if (event.powerCut)
+            m_queued.clear();
         if (event.powerCut && !experiment.messages) // Otherwise the queued requests have already arrived.
             m_messages.removeIf([](const Message &message) { return !message.isReply; });
         break;
@@ -43,10 +59,25 @@ const WorkerStatus *NetworkState::senderOf(const Event &event) const
 
 qsizetype NetworkState::indexOf(const Event &event, bool isReply) const
 {
-    const auto found = std::ranges::find_if(m_messages, [&](const Message &one) {
-        return one.isReply == isReply && one.client == event.client && one.tryNo == event.tryNo && one.request == *event.request;
-    });
-    return found == m_messages.end() ? -1 : found - m_messages.begin();
+    qsizetype held = -1;
+    for (qsizetype index = 0; index < m_messages.size(); ++index) {
+        const Message &message = m_messages[index];
+        if (message.isReply != isReply || !isMessageOf(message, event))
+            continue;
+        if (!message.isHeld)
+            return index;
+        held = held < 0 ? index : held;
+    }
+    return held;
+}
+
+void NetworkState::receive(const Event &event)
+{
+    const auto queued = std::ranges::find_if(m_queued, [&event](const Message &one) { return isMessageOf(one, event); });
+    if (queued == m_queued.end())
+        remove(event, false);
+    else
+        m_queued.erase(queued);
 }
 
 void NetworkState::remove(const Event &event, bool isReply)

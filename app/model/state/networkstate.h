@@ -29,10 +29,13 @@ public:
     const WorkerStatus *senderOf(const Event &event) const;
 
 private:
+    /// Of several copies, one that is not delayed.
     qsizetype indexOf(const Event &event, bool isReply) const;
+    void receive(const Event &event);
     void remove(const Event &event, bool isReply);
 
     QList<Message> m_messages;
+    QList<Message> m_queued; ///< Requests that have arrived and wait for a worker. Their copies may still be in flight.
 };
 
 } // namespace retrylab

@@ -133,6 +133,27 @@ private Q_SLOTS:
         QCOMPARE(inFlight, (QList<qsizetype>{1, 2, 1, 0}));
     }
 
+    void aQueuedRequestLeavesTheNetworkOnlyOnce()
+    {
+        using enum EventKind;
+        NetworkState network;
+        QList<qsizetype> inFlight;
+        for (const auto kind : {RequestSent, MessageDoubled, RequestQueued, RequestReceived, RequestReceived}) {
+            network.apply(eventOf(kind), m_experiment, {});
+            inFlight << network.messages().size();
+        }
+        QCOMPARE(inFlight, (QList<qsizetype>{1, 2, 1, 1, 0}));
+    }
+
+    void aDelayedCopyStaysWhenTheOtherArrives()
+    {
+        using enum EventKind;
+        NetworkState network;
+        for (const auto kind : {RequestSent, MessageDoubled, MessageHeld, RequestReceived})
+            network.apply(eventOf(kind), m_experiment, {});
+        QVERIFY(network.messages().size() == 1 && network.messages().constFirst().isHeld);
+    }
+
     void killedWorkerLosesItsUncommittedJob()
     {
         WorkerStates workers;
