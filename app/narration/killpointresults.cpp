@@ -10,14 +10,6 @@ namespace {
 
 using Kind = Headline::Kind;
 
-/// Whether the case did a harm that the run without a kill did too.
-bool isInconclusive(const KillPointResults &fates, int index)
-{
-    const auto verdict = fates.outcomes.value(index).verdict;
-    return verdict && isBad(*verdict) &&
-           (fates.withoutKill.verdict == verdict || fates.withoutKill.detail.otherHarms.contains(*verdict));
-}
-
 bool hasInconclusiveCase(const KillPointResults &fates)
 {
     return std::ranges::any_of(fates.fatal(), [&fates](int index) { return isInconclusive(fates, index); });
@@ -53,6 +45,21 @@ QString powerCutsText(const KillPointResults &fates)
 QString killsOnlyText()
 {
     return HeadlineText::tr("Only kills were tested, not races or message faults.");
+}
+
+QString verdictExplanation(Verdict verdict)
+{
+    switch (verdict) {
+    case Verdict::Nothing: return HeadlineText::tr("Nothing was stored, and no success was reported.");
+    case Verdict::Half: return HeadlineText::tr("Only some of the request’s effects and its record exist.");
+    case Verdict::ReusedId: return HeadlineText::tr("Another payload was carried out under a request ID that already had a job.");
+    case Verdict::Corrupt: return HeadlineText::tr("The database file is damaged.");
+    case Verdict::Once:
+    case Verdict::OnceNoRecord:
+    case Verdict::Duplicate:
+    case Verdict::Lost: break;
+    }
+    return {};
 }
 
 Headline ofNoFailure(const KillPointResults &fates)
@@ -158,6 +165,30 @@ QHash<int, Judgement> KillPointResults::from(int first, int count) const
                                                                      : *it->judgement();
     }
     return gaps;
+}
+
+bool isInconclusive(const KillPointResults &results, int index)
+{
+    const auto verdict = results.outcomes.value(index).verdict;
+    return verdict && isBad(*verdict) &&
+           (results.withoutKill.verdict == verdict || results.withoutKill.detail.otherHarms.contains(*verdict));
+}
+
+QString outcomeExplanation(const Judgement &outcome)
+{
+    switch (outcome.qualifier) {
+    case Qualifier::OtherFault:
+        return HeadlineText::tr("The same harm happens without this crash, so the kill point is inconclusive.");
+    case Qualifier::FaultMissed:
+        return HeadlineText::tr("A chosen fault did not happen, or hit only an attempt that had skipped the work.");
+    case Qualifier::Unanswered: return HeadlineText::tr("The work was done once, but a client never received its result.");
+    case Qualifier::Pending:
+        return HeadlineText::tr("No harm so far, but a message is delayed or an email is still in the outbox.");
+    case Qualifier::Repaired: return HeadlineText::tr("The result is right only because it was corrected afterwards.");
+    case Qualifier::NoFault: return HeadlineText::tr("No process was killed, so this run does not test recovery.");
+    case Qualifier::None: return verdictExplanation(outcome.verdict);
+    default: return {}; // The others do not occur at a kill point.
+    }
 }
 
 Case caseWithoutKill(const Case &killed)

@@ -24,6 +24,10 @@ private:
     QHash<int, Judgement> from(int first, int count) const; ///< By kill point.
 };
 
+/// Whether the case did a harm that the run without a kill did too.
+bool isInconclusive(const KillPointResults &results, int index);
+/// What a rare outcome at a kill point means. Empty for "once", "duplicate" and "lost".
+QString outcomeExplanation(const Judgement &outcome);
 /// The same run without its kill point. It decides whether a harm needs the kill.
 Case caseWithoutKill(const Case &killed);
 /// What the runs at each kill point leave out of these settings; empty if they test them in full.

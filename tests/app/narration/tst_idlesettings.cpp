@@ -55,6 +55,15 @@ private Q_SLOTS:
         }
     }
 
+    void everyRareOutcomeIsExplained()
+    {
+        using enum Qualifier;
+        for (const Qualifier qualifier : {OtherFault, FaultMissed, Unanswered, Pending, Repaired, NoFault})
+            QVERIFY(!outcomeExplanation({Verdict::Once, qualifier}).isEmpty());
+        for (const Verdict verdict : {Verdict::Nothing, Verdict::Half, Verdict::ReusedId, Verdict::Corrupt})
+            QVERIFY(!outcomeExplanation(verdict).isEmpty());
+    }
+
     void theMissingRecordIsTheWorkers()
     {
         Experiment experiment = LabTest::experiment(u"payment-no-key");

@@ -6,6 +6,7 @@
 #include "narration/killpointresults.h"
 #include "pages/lab/durabilitycontroller.h"
 #include "pages/lab/state/experimentmodel.h"
+#include "pages/lab/state/killpointoutcomes.h"
 #include "pages/lab/state/labdriver.h"
 #include "pages/lab/state/playbackmodel.h"
 #include "pages/lab/state/predictioncontroller.h"
@@ -30,13 +31,23 @@ bool followsMessageFault(const PlaybackModel &playback)
                     last->kind == EventKind::MessageHeld);
 }
 
+/// Whether the list of kill points shows "inconclusive" for the harm of this run.
+bool isShownAsInconclusive(const KillPointOutcomes &outcomes, const Moment &end)
+{
+    if (!end.hasEnded() || !outcomes.showsOutcomeOf(end.experiment()))
+        return false;
+    const KillPointResults shown = outcomes.shown();
+    const int row = rowOfKillPoint(end.experiment());
+    return isInconclusive(shown, row) && shown.outcomes[row].verdict == end.verdict();
+}
+
 } // namespace
 
 LabNarrator::LabNarrator(const LabSession &session, const ExperimentModel &experiment, const SettingsTracker &tracker,
                          PlaybackModel &playback, const PredictionController &predictions, const DurabilityController &durability,
-                         HeadlineBar &headline)
+                         const KillPointOutcomes &outcomes, HeadlineBar &headline)
     : m_session(session), m_experiment(experiment), m_tracker(tracker), m_playback(playback), m_predictions(predictions),
-      m_durability(durability), m_headline(headline)
+      m_durability(durability), m_outcomes(outcomes), m_headline(headline)
 {
 }
 
@@ -52,6 +63,10 @@ void LabNarrator::subscribe()
             showHeadline(m_playback.moment());
     });
     connect(&m_durability.adviser(), &CutAdviser::changed, this, [this] { showHeadline(m_playback.moment()); });
+    connect(&m_outcomes, &KillPointOutcomes::changed, this, [this] {
+        if (m_playback.timeline().latest().hasEnded())
+            showHeadline(m_playback.moment());
+    });
     connect(&m_experiment, &ExperimentModel::changed, this, [this] { showHeadline(m_playback.moment()); });
     connect(&m_experiment, &ExperimentModel::edited, this, [this] { showHeadline(m_playback.moment()); });
 }
@@ -79,6 +94,8 @@ Headline LabNarrator::runHeadline(const Moment &moment) const
     Headline headline = headlineOf(latest, m_playback.selectedRequest());
     if (m_durability.adviser().breakingCut())
         headline.markAsLucky(tr("This cut was lucky: the level is durable, but the design fails at another cut."));
+    if (isShownAsInconclusive(m_outcomes, latest))
+        headline.addNote(outcomeExplanation({latest.verdict(), Qualifier::OtherFault}));
     const Kind kind = headline.kind;
     const bool hasPendingSettings = m_tracker.differFromShownRun();
     // A presentation names the changed settings above the headline, so even a result so far would seem to be theirs.

@@ -9,6 +9,7 @@ namespace retrylab {
 class DurabilityController;
 class ExperimentModel;
 class HeadlineBar;
+class KillPointOutcomes;
 class LabSession;
 class PlaybackModel;
 class PredictionController;
@@ -22,7 +23,7 @@ class LabNarrator : public QObject
 public:
     LabNarrator(const LabSession &session, const ExperimentModel &experiment, const SettingsTracker &tracker,
                 PlaybackModel &playback, const PredictionController &predictions, const DurabilityController &durability,
-                HeadlineBar &headline);
+                const KillPointOutcomes &outcomes, HeadlineBar &headline);
 
     /// Starts following the models. Call it last: the texts depend on the other subscribers being up to date.
     void subscribe();
@@ -39,6 +40,7 @@ private:
     PlaybackModel &m_playback;
     const PredictionController &m_predictions;
     const DurabilityController &m_durability;
+    const KillPointOutcomes &m_outcomes;
     HeadlineBar &m_headline;
     bool m_hasOnlyStepped = false; ///< The live run began paused, as a resumed one does, and has not run by itself since.
 };

@@ -1,6 +1,7 @@
 #include "views/durability/levelgridview.h"
 
 #include "export/sheet/levelgridsheet.h"
+#include "narration/killpointresults.h"
 #include "widgets/printing.h"
 #include "widgets/theme.h"
 #include "widgets/verdictpainting.h"
@@ -170,7 +171,10 @@ bool LevelGridView::event(QEvent *event)
         return QWidget::event(event);
     const auto *help = static_cast<QHelpEvent *>(event);
     const int place = placeAt(help->pos());
-    QToolTip::showText(help->globalPos(), place < 0 ? QString() : itemText(place), this);
+    QString text = place < 0 ? QString() : itemText(place);
+    if (place >= 0 && cell(place).isReached && cell(place).verdicts.size() == 1)
+        text += u'\n' + outcomeExplanation({cell(place).verdicts.constFirst(), cell(place).qualifier});
+    QToolTip::showText(help->globalPos(), text.trimmed(), this);
     return true;
 }
 

@@ -188,6 +188,22 @@ private Q_SLOTS:
         QVERIFY(find<QTableView>("jobs")->isVisible());
     }
 
+    void anInconclusiveKillPointIsExplained()
+    {
+        m_showsGuarantees = true;
+        openWindow({1366, 768});
+        Experiment experiment = LabTest::experiment(u"payment-after-commit");
+        experiment.fault.place = FaultPlace::beforeStep(5);
+        for (const ServiceFate service : {ServiceFate::Down, ServiceFate::Up}) {
+            experiment.service = service;
+            runInLab(experiment);
+            const bool isInconclusive = service == ServiceFate::Down;
+            QCOMPARE(settledOutcomes().value(5), isInconclusive ? "inconclusive" : "lost");
+            QCOMPARE(killPoints().itemText(5).contains("same harm happens without this crash"), isInconclusive);
+            QTRY_COMPARE(label("headlineDetail").contains("same harm happens without this crash"), isInconclusive);
+        }
+    }
+
     void outcomesWaitForThePrediction()
     {
         QSettings().setValue("asksAtDeath", true);

@@ -1,5 +1,6 @@
 #include "pages/lab/settings/killpointlist.h"
 
+#include "narration/killpointresults.h"
 #include "views/steps/designsteps.h"
 #include "widgets/screenreader.h"
 
@@ -71,8 +72,8 @@ QString KillPointList::descriptionOf(const QString &place, const Result &result)
         return place + u'.';
     QString text = (m_fault.cutsPower() ? tr("%1. Worst outcome: %2.") : tr("%1. Outcome: %2."))
                        .arg(place, verdictWord(*result.outcome));
-    if (result.outcome->qualifier == Qualifier::OtherFault)
-        text += u' ' + tr("The run did harm, and so did a run without any kill point.");
+    if (const QString explanation = outcomeExplanation(*result.outcome); !explanation.isEmpty())
+        text += u' ' + explanation;
     if (result.prediction)
         text += u' ' + tr("You predicted: %1.").arg(verdictWord(*result.prediction));
     return text;
