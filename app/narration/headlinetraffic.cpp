@@ -66,6 +66,27 @@ QString killCoverageText(const Moment &now)
                : HeadlineText::tr("All %1 kill points have been hit.").arg(all);
 }
 
+/// Such retries are what a run about load or backoff shows.
+bool hasRetriesWithoutCrash(const TrafficScore &score)
+{
+    return score.retries > 0 && score.kills == 0 && !score.hasLostPower;
+}
+
+QString harmlessSoFarText(const Moment &now, const TrafficScore &score)
+{
+    if (score.kills > 0) {
+        return score.kills == 1 ? HeadlineText::tr("1 kill so far, and nothing duplicated or lost.")
+                                : HeadlineText::tr("%L1 kills so far, and nothing duplicated or lost.").arg(score.kills);
+    }
+    if (hasRetriesWithoutCrash(score) && !now.experiment().fault.place) {
+        return score.retries == 1 ? HeadlineText::tr("1 retry so far, and nothing duplicated or lost.")
+                                  : HeadlineText::tr("%L1 retries so far, and nothing duplicated or lost.").arg(score.retries);
+    }
+    return now.experiment().fault.cutsPower() && !score.hasLostPower
+               ? HeadlineText::tr("No power cut so far, and nothing duplicated or lost.")
+               : HeadlineText::tr("No kill so far, and nothing duplicated or lost.");
+}
+
 Headline headlineOfFinishedTraffic(const Moment &end, const TrafficScore &score)
 {
     Headline headline = headlineOfVerdict(end, causesOfTraffic(end));
@@ -73,6 +94,11 @@ Headline headlineOfFinishedTraffic(const Moment &end, const TrafficScore &score)
     if (qualifier == Qualifier::GaveUp || qualifier == Qualifier::PartlyTested) {
         headline.text = HeadlineText::tr("Requests: %L1. None duplicated or lost.").arg(score.requests);
         headline.detail = end.cut() ? cutSummary(end) : QString();
+    }
+    if (hasRetriesWithoutCrash(score) && !score.harm()) {
+        headline.addNote(score.retries == 1
+                             ? HeadlineText::tr("There was 1 retry, although no worker crashed.")
+                             : HeadlineText::tr("There were %L1 retries, although no worker crashed.").arg(score.retries));
     }
     const bool needsCoverage = !score.harm() && qualifier != Qualifier::FaultMissed;
     headline.detail = joinedSentences({headline.detail, gaveUpText(end), needsCoverage ? killCoverageText(end) : QString(),
@@ -104,17 +130,11 @@ Headline headlineOfRunningTraffic(const Moment &now, const TrafficScore &score)
         return {Headline::Kind::Traffic, HeadlineText::tr("Requests so far: %1.").arg(exceptionsText(score)),
                 HeadlineText::tr("The traffic is still running.")};
     }
-    const QString faultless = now.experiment().fault.cutsPower() && !score.hasLostPower
-                                  ? HeadlineText::tr("No power cut so far, and nothing duplicated or lost.")
-                                  : HeadlineText::tr("No kill so far, and nothing duplicated or lost.");
-    const QString text = score.kills == 0 ? faultless
-                         : score.kills == 1
-                             ? HeadlineText::tr("1 kill so far, and nothing duplicated or lost.")
-                             : HeadlineText::tr("%L1 kills so far, and nothing duplicated or lost.").arg(score.kills);
     const QString detail = joinedSentences({killCoverageText(now), unsyncedText(now), gaveUpText(now),
                                             sentenceWithCount(HeadlineText::tr("Requests with an unfinished retry: %L1."),
                                                               score.count(RequestState::AwaitingRetry))});
-    return {Headline::Kind::Traffic, text, detail.isEmpty() ? HeadlineText::tr("The traffic is still running.") : detail,
+    return {Headline::Kind::Traffic, harmlessSoFarText(now, score),
+            detail.isEmpty() ? HeadlineText::tr("The traffic is still running.") : detail,
             Judgement(Verdict::Once, Qualifier::Pending)};
 }
 

@@ -6,6 +6,7 @@
 #include "views/tables/rowsmodel.h"
 #include "widgets/choicebutton.h"
 #include "widgets/elidedlabel.h"
+#include "narration/headline.h"
 
 #include <QComboBox>
 #include <QPushButton>
@@ -414,8 +415,13 @@ private Q_SLOTS:
     {
         finishScenario("retry-storm");
         QTRY_COMPARE(nextStep(), "Compare with backoff");
+        QVERIFY(label("headlineDetail").startsWith("There were 160 retries"));
+        Recording running = m_window->view().playback().recording({});
+        running.events.removeLast();
+        QCOMPARE(headlineOf(endOf(running)).text, "160 retries so far, and nothing duplicated or lost.");
         click<QPushButton>("nextStep");
         QTRY_VERIFY(now().experiment().policy.backoffMs == 100 && now().hasEnded());
+        QTRY_VERIFY(label("headlineDetail").startsWith("There were 3 retries"));
         QTRY_VERIFY2(sceneText().contains("retries: 160") && sceneText().contains(QRegularExpression("retries: 3\\b")),
                      qPrintable(sceneText()));
     }
