@@ -1,3 +1,4 @@
+#include "model/experiment/clientmode.h"
 #include "pages/lab/state/playbackmodel.h"
 #include "ui/window/pagestest.h"
 #include "ui/window/showntrace.h"
@@ -5,6 +6,7 @@
 #include "views/tables/tablepanel.h"
 
 #include <QHeaderView>
+#include <QScrollBar>
 #include <QSignalSpy>
 
 using namespace retrylab;
@@ -93,6 +95,36 @@ private Q_SLOTS:
                 }
             }
         }
+    }
+
+    void requestIdsGiveWayLast()
+    {
+        Experiment experiment = LabTest::experiment(u"one-commit");
+        setClients(experiment, 40, ClientMode::DifferentRequests);
+        TablePanel table(RowsModel::Table::Requests);
+        const QTableView &view = *table.view();
+        QFont bold = view.font();
+        bold.setBold(true);
+        const QFontMetrics metrics(bold);
+        // Room for the ID and the status, with their padding, if the other columns are as narrow as possible.
+        int width = metrics.horizontalAdvance("order-40uncommitted") + 26 + view.verticalScrollBar()->sizeHint().width();
+        for (const int column : {1, 3, 4})
+            width += std::max(view.horizontalHeader()->sectionSizeHint(column), 3 * view.fontMetrics().height());
+        table.resize(width, 300);
+        table.QWidget::show();
+        const auto isWhole = [&](int column) {
+            const QString text = view.model()->index(view.model()->rowCount() - 1, column).data().toString();
+            return metrics.horizontalAdvance(text) + 6 <= view.columnWidth(column);
+        };
+        const QList<Event> events = LabTest().run(experiment).events();
+        Moment moment(experiment);
+        for (const Event &event : events) {
+            moment.apply(event);
+            table.show(moment);
+            QCoreApplication::sendPostedEvents();
+            QVERIFY2(isWhole(2), qPrintable(QString("%1 of %2 pixels").arg(view.columnWidth(2)).arg(view.viewport()->width())));
+        }
+        QVERIFY(isWhole(1) && isWhole(3));
     }
 
     void aSelectedRowHighlightsItsCounterpart()

@@ -113,6 +113,23 @@ void ColumnFitter::setLastColumnWanted(bool wanted)
         apply();
 }
 
+void ColumnFitter::setFinal(bool isFinal)
+{
+    if (std::exchange(m_isFinal, isFinal) != isFinal)
+        apply();
+}
+
+int ColumnFitter::widthOfPresentStatus() const
+{
+    const QAbstractItemModel &model = *m_view.model();
+    QString longest;
+    for (int row = 0; row < model.rowCount(); ++row) {
+        if (const QString status = model.index(row, 0).data().toString(); status.size() >= longest.size())
+            longest = status;
+    }
+    return boldWidth(m_view.font(), longest) + kCellPadding;
+}
+
 void ColumnFitter::apply()
 {
     if (m_columns.isEmpty())
@@ -134,11 +151,10 @@ void ColumnFitter::apply()
     if (m_isLastWanted && (!*m_isLastWanted || (m_view.isVisible() && totalWith(room) > room)))
         wanted[last] = 0;
     m_view.setColumnHidden(last, wanted[last] == 0);
-    if (const QAbstractItemModel &model = *m_view.model(); totalWith(room) > room && model.rowCount() <= kMeasuredRows) {
-        wanted[0] = kCellPadding; // The room for an earlier status matters less than the data.
-        for (int row = 0; row < model.rowCount(); ++row)
-            wanted[0] = std::max(wanted[0], boldWidth(m_view.font(), model.index(row, 0).data().toString()) + kCellPadding);
-    }
+    if (totalWith(room) > room && (m_isFinal || m_view.model()->rowCount() <= kMeasuredRows))
+        wanted[0] = widthOfPresentStatus(); // The room for an earlier status matters less than the data.
+    if (m_keyColumn >= 0)
+        narrowest[m_keyColumn] += std::max(0, std::min(room / 3 - narrowest[m_keyColumn], room - totalWith(0)));
     int limit = room;
     while (limit > 0 && totalWith(limit) > room)
         --limit;

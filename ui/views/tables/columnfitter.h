@@ -31,6 +31,10 @@ public:
     void setExpectedTexts(const QList<std::pair<int, QString>> &texts);
     /// Makes the last column optional: it is shown if it is wanted and there is room.
     void setLastColumnWanted(bool wanted);
+    /// The column of the request ID. It gives way last, unless it needs over a third of the table.
+    void setKeyColumn(int column) { m_keyColumn = column; }
+    /// Once a run has ended, a large table no longer keeps room for a status that no row has.
+    void setFinal(bool isFinal);
     void apply();
     /// Keeps the texts that the columns make room for, and measures them in the view's new font.
     void remeasure();
@@ -49,10 +53,13 @@ private:
         int unscaledWidth = 0; ///< Of `widest`, in the header's font.
     };
     bool widen(int column, const QString &text);
+    int widthOfPresentStatus() const;
 
     QTableView &m_view;
     QList<Column> m_columns;
     QList<std::pair<int, QString>> m_expectedTexts;
+    int m_keyColumn = -1;
+    bool m_isFinal = false;
     std::optional<bool> m_isLastWanted; ///< Unset if the last column is always shown.
 };
 

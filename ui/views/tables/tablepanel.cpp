@@ -40,7 +40,7 @@ protected:
 };
 
 constexpr int kRowPadding = 6;
-constexpr int kScopeColumn = 1, kPayloadColumn = 3, kResultColumn = 4; ///< Of requests.
+constexpr int kScopeColumn = 1, kRidColumn = 2, kPayloadColumn = 3, kResultColumn = 4; ///< Of requests.
 constexpr int kKeyColumn = 3;    ///< Of jobs, where designs give them the request's number.
 
 QString nameOf(RowsModel::Table table)
@@ -85,8 +85,10 @@ TablePanel::TablePanel(RowsModel::Table table, QWidget *parent)
     m_delegate = new RowDelegate(*m_view);
     m_view->setItemDelegate(m_delegate);
     m_columns = new ColumnFitter(*m_view);
-    if (isJobs() || isRequests())
+    if (isJobs() || isRequests()) {
+        m_columns->setKeyColumn(isJobs() ? kKeyColumn : kRidColumn);
         setShowsWorker(true);
+    }
     m_view->verticalHeader()->hide();
     m_view->verticalHeader()->setSectionResizeMode(QHeaderView::Fixed);
     m_view->setShowGrid(false);
@@ -169,6 +171,7 @@ void TablePanel::show(const Moment &moment)
         m_columns->measure(m_changed.first, last);
         m_delegate->fadeIn(m_changed.first, last);
     }
+    m_columns->setFinal(m_hasEnded && !m_isBeforeRun);
     if (isRequests() && moment.experiment().clients > 0 && before == 0) {
         const Request request = moment.experiment().requestOf(0);
         int column = 0;
