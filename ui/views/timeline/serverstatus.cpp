@@ -8,6 +8,18 @@
 
 namespace retrylab {
 
+namespace {
+
+/// For a process that has not completed its first step.
+QString arrivalText(bool isRelay, bool isQueue)
+{
+    if (isRelay)
+        return TimelineText::tr("polls the outbox");
+    return isQueue ? TimelineText::tr("message received") : TimelineText::tr("request received");
+}
+
+} // namespace
+
 ServerStatus::ServerStatus(const TimelineModel &model, const Moment &now, qsizetype position)
     : m_model(model), m_now(now), m_position(int(std::min<qsizetype>(position, model.eventCount())))
 {
@@ -63,7 +75,7 @@ ProcessStatus ServerStatus::process(bool isRelay, int place) const
     const bool hasWritten = latest->changes && !latest->changes->rows.isEmpty();
     status.tone = hasWritten || worker.txn == protocol::TxnState::Write ? Tone::Transaction : Tone::Plain;
     if (latest->kind == EventKind::RequestReceived) {
-        status.activity = TimelineText::tr("starting");
+        status.activity = arrivalText(isRelay, m_model.isQueue());
         return status;
     }
     const Step step = m_now.stepsOf(worker).value(latest->step, Step::Reply);

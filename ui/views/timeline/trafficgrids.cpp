@@ -21,10 +21,12 @@ constexpr qsizetype kMaxGridCells = 500, kMaxCaptionLines = 12;
 
 } // namespace
 
-TrafficGrids::TrafficGrids(QList<TrafficSummary> runs, const SceneFont &font, qreal width, qsizetype expectedRequests)
+TrafficGrids::TrafficGrids(QList<TrafficSummary> runs, const SceneFont &font, qreal width, qsizetype expectedRequests,
+                           bool invitesClicks)
     : m_runs(std::move(runs)), m_expectedRequests(expectedRequests), m_captions(trafficCaptions(m_runs)), m_font(font),
       m_width(width), m_columnWidth(m_runs.size() > 1 ? (width - font.em() * kGridGap) / 2 : width),
-      m_wrapsTotals(m_columnWidth < font.em() * kWidthForTotals || (expectedRequests > 0 && m_runs.size() > 1))
+      m_wrapsTotals(m_columnWidth < font.em() * kWidthForTotals || (expectedRequests > 0 && m_runs.size() > 1)),
+      m_invitesClicks(invitesClicks)
 {
     if (m_runs.size() > 1 && m_captions.constFirst().settings == m_captions.constLast().settings) {
         m_sharedLines = font.wrapped(m_captions.constFirst().settings, width);
@@ -220,6 +222,8 @@ QStringList TrafficGrids::notes(qsizetype requestsPerCell) const
 {
     QStringList notes{requestsPerCell > 1 ? TimelineText::tr("Each cell shows the worst of %1 requests.").arg(requestsPerCell)
                                           : TimelineText::tr("One cell per request.")};
+    if (m_invitesClicks && isFinal() && m_runs.size() == 1)
+        notes << TimelineText::tr("Click a cell to see its trace.");
     if (const TrafficSummary &run = m_runs.constLast();
         (run.score.hasEnded || m_expectedRequests > 0) && run.experiment.fault.place && !run.experiment.fault.cutsPower())
         notes << countsCaveat();

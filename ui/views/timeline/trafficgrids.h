@@ -11,7 +11,8 @@ class TrafficGrids
 {
 public:
     /// The font must outlive the object. With `expectedRequests`, each cell has its final place from the start.
-    TrafficGrids(QList<TrafficSummary> runs, const SceneFont &font, qreal width, qsizetype expectedRequests = 0);
+    TrafficGrids(QList<TrafficSummary> runs, const SceneFont &font, qreal width, qsizetype expectedRequests = 0,
+                 bool invitesClicks = false);
 
     qreal minHeight() const;
     /// With cells that are as large as is useful.
@@ -50,6 +51,7 @@ private:
     qreal m_width, m_columnWidth, m_legendHeight = 0;
     qsizetype m_titleLines = 1, m_settingLines = 0, m_totalLines = 1;
     bool m_wrapsTotals = false;
+    bool m_invitesClicks;
 };
 
 /// The counts of a run, for tooltips and screen readers.

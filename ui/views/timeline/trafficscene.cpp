@@ -32,7 +32,10 @@ Scene layOutTraffic(const TimelineModel &model, const SceneFont &font, const Sce
 
     Scene scene;
     scene.scale = std::min(options.maxScale, std::max(options.minScale, options.size.width() / (em * kTrafficWidth)));
-    const auto layOutGrids = [&] { return TrafficGrids(runs, font, options.size.width() / scene.scale - 2, expected); };
+    const auto layOutGrids = [&] {
+        return TrafficGrids(runs, font, options.size.width() / scene.scale - 2, expected,
+                            options.isInteractive && !options.isPresented);
+    };
     if (options.hasHeight()) {
         scene.minHeight = (extra + layOutGrids().minHeight()) * std::min(kLegibleScale, options.minScale);
         const auto fits = [&](qreal spare) {

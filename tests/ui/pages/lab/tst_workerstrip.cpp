@@ -29,6 +29,8 @@ class TestWorkerStrip : public QObject, WindowTest
         const QString name = event.relay ? QString("relay") : QString("worker %1").arg(event.worker + 1);
         if (event.kind == EventKind::Killed)
             return {"✕", event.relay ? QString("killed") : name};
+        if (event.kind == EventKind::RequestReceived && !event.relay)
+            return {"request received"};
         const bool hasChanged = (event.changes && !event.changes->rows.isEmpty()) || event.facts->job || event.facts->called;
         if (event.kind != EventKind::StepDone || !hasChanged)
             return {};
