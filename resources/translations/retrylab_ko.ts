@@ -4848,6 +4848,58 @@ email</source>
         <source>No power cut so far, and nothing duplicated or lost.</source>
         <translation>아직 전원 차단이 없고, 중복이나 유실도 없습니다.</translation>
     </message>
+    <message>
+        <source>1 retry so far, and nothing duplicated or lost.</source>
+        <translation>지금까지 재시도 1번, 중복이나 유실은 없습니다.</translation>
+    </message>
+    <message>
+        <source>%L1 retries so far, and nothing duplicated or lost.</source>
+        <translation>지금까지 재시도 %L1번, 중복이나 유실은 없습니다.</translation>
+    </message>
+    <message>
+        <source>There was 1 retry, although no worker crashed.</source>
+        <translation>중단된 worker가 없는데도 재시도가 1번 있었습니다.</translation>
+    </message>
+    <message>
+        <source>There were %L1 retries, although no worker crashed.</source>
+        <translation>중단된 worker가 없는데도 재시도가 %L1번 있었습니다.</translation>
+    </message>
+    <message>
+        <source>Nothing was stored, and no success was reported.</source>
+        <translation>저장된 것이 없고, 성공 응답도 없었습니다.</translation>
+    </message>
+    <message>
+        <source>Only some of the request’s effects and its record exist.</source>
+        <translation>요청의 효과와 완료 기록 중 일부만 있습니다.</translation>
+    </message>
+    <message>
+        <source>Another payload was carried out under a request ID that already had a job.</source>
+        <translation>이미 작업이 있는 요청 번호로 내용이 다른 요청이 실행되었습니다.</translation>
+    </message>
+    <message>
+        <source>The database file is damaged.</source>
+        <translation>데이터베이스 파일이 손상되었습니다.</translation>
+    </message>
+    <message>
+        <source>The same harm happens without this crash, so the kill point is inconclusive.</source>
+        <translation>이 지점에서 중단되지 않아도 같은 피해가 생기므로, 이 종료 지점이 원인인지는 알 수 없습니다.</translation>
+    </message>
+    <message>
+        <source>A chosen fault did not happen, or hit only an attempt that had skipped the work.</source>
+        <translation>선택한 장애가 일어나지 않았거나, 작업을 건너뛴 시도에서만 일어났습니다.</translation>
+    </message>
+    <message>
+        <source>The work was done once, but a client never received its result.</source>
+        <translation>작업은 한 번 실행되었지만, 결과를 받지 못한 클라이언트가 있습니다.</translation>
+    </message>
+    <message>
+        <source>No harm so far, but a message is delayed or an email is still in the outbox.</source>
+        <translation>아직 피해는 없지만, 지연된 메시지가 있거나 메일이 아웃박스에 남아 있습니다.</translation>
+    </message>
+    <message>
+        <source>The result is right only because it was corrected afterwards.</source>
+        <translation>나중에 바로잡은 덕분에 결과가 맞을 뿐입니다.</translation>
+    </message>
 </context>
 <context>
     <name>InterventionText</name>
@@ -12117,10 +12169,6 @@ email</source>
         <translation>다른 요청을 보려면 칸을 클릭하세요</translation>
     </message>
     <message>
-        <source>starting</source>
-        <translation>처리 시작</translation>
-    </message>
-    <message>
         <source>last kill: %1</source>
         <translation>최근 강제 종료: %1</translation>
     </message>
@@ -12699,6 +12747,30 @@ email</source>
     <message>
         <source>same steps, backoff %1 to %2</source>
         <translation>같은 단계, 백오프 %1~%2</translation>
+    </message>
+    <message>
+        <source>waits for the lock held by %1, up to %2</source>
+        <translation>잠금 대기(%1 보유), 최대 %2</translation>
+    </message>
+    <message>
+        <source>locked by %1</source>
+        <translation>잠김(%1 보유)</translation>
+    </message>
+    <message>
+        <source>polls the outbox</source>
+        <translation>아웃박스 확인</translation>
+    </message>
+    <message>
+        <source>message received</source>
+        <translation>메시지 받음</translation>
+    </message>
+    <message>
+        <source>request received</source>
+        <translation>요청 받음</translation>
+    </message>
+    <message>
+        <source>Click a cell to see its trace.</source>
+        <translation>칸을 클릭하면 트레이스가 보입니다.</translation>
     </message>
 </context>
 <context>
@@ -16100,10 +16172,6 @@ MIT 라이선스로 배포합니다. Qt는 GNU LGPL 버전 3에 따라 사용합
     <message>
         <source>%1. Outcome: %2.</source>
         <translation>%1. 결과: %2.</translation>
-    </message>
-    <message>
-        <source>The run did harm, and so did a run without any kill point.</source>
-        <translation>피해가 생겼지만, 종료 지점 없이 실행해도 마찬가지였습니다.</translation>
     </message>
 </context>
 <context>
