@@ -1,5 +1,6 @@
 #include "widgets/theme.h"
 #include "support/testprogram.h"
+#include "ui/widgets/contrast.h"
 
 #include <QApplication>
 #include <QPalette>
@@ -14,23 +15,6 @@ namespace {
 
 using Vector = std::array<double, 3>;
 
-Vector linear(const QColor &color)
-{
-    const auto one = [](double x) { return x <= 0.04045 ? x / 12.92 : std::pow((x + 0.055) / 1.055, 2.4); };
-    return {one(color.redF()), one(color.greenF()), one(color.blueF())};
-}
-
-/// WCAG 2.2: relative luminance and contrast ratio.
-double contrast(const QColor &a, const QColor &b)
-{
-    const auto luminance = [](const QColor &color) {
-        const Vector c = linear(color);
-        return 0.2126 * c[0] + 0.7152 * c[1] + 0.0722 * c[2];
-    };
-    const auto [low, high] = std::minmax({luminance(a), luminance(b)});
-    return (high + 0.05) / (low + 0.05);
-}
-
 using Matrix = std::array<Vector, 3>;
 constexpr Matrix kUsual{{{1, 0, 0}, {0, 1, 0}, {0, 0, 1}}};
 /// Machado, Oliveira and Fernandes 2009, severity 1: in linear RGB.
@@ -40,7 +24,7 @@ constexpr Matrix kDeuteranopia{{{0.367322, 0.860646, -0.227968}, {0.280085, 0.67
 /// CIE L*a*b* of what such an eye sees.
 Vector seen(const QColor &color, const Matrix &eye)
 {
-    const Vector c = linear(color);
+    const Vector c = linearRgb(color);
     Vector s{};
     for (std::size_t i = 0; i < 3; ++i)
         s[i] = std::clamp(eye[i][0] * c[0] + eye[i][1] * c[1] + eye[i][2] * c[2], 0.0, 1.0);

@@ -1,9 +1,11 @@
 #include "pages/coding/editor/codeeditor.h"
 #include "support/testprogram.h"
+#include "ui/widgets/contrast.h"
 #include "widgets/theme.h"
 
 #include <QTest>
 #include <QTextBlock>
+#include <QInputMethodEvent>
 
 using namespace retrylab;
 
@@ -27,6 +29,48 @@ private Q_SLOTS:
         editor.show();
         QCOMPARE(placeOf(editor, 2, 8).left(), placeOf(editor, 1, 8).left());
         QCOMPARE(placeOf(editor, 3, 8).left(), placeOf(editor, 1, 8).left());
+    }
+
+    void aSyllableThatIsBeingComposedIsReadable_data()
+    {
+        QTest::addColumn<bool>("isDark");
+        QTest::addColumn<QString>("line");
+        for (const char *line : {"# comment ", "text = 'string ", "name = "}) {
+            QTest::addRow("light %s", line) << false << line;
+            QTest::addRow("dark %s", line) << true << line;
+        }
+    }
+    void aSyllableThatIsBeingComposedIsReadable()
+    {
+        QFETCH(bool, isDark);
+        QFETCH(QString, line);
+        CodeEditor editor;
+        editor.setPalette(schemePalette(isDark ? Scheme::Dark : Scheme::Light));
+        editor.setPlainText(line);
+        editor.moveCursor(QTextCursor::End);
+        editor.show();
+        QTextCharFormat fcitx;
+        fcitx.setUnderlineStyle(QTextCharFormat::DashUnderline);
+        fcitx.setBackground(editor.palette().highlight());
+        fcitx.setForeground(editor.palette().highlightedText());
+        QInputMethodEvent composing("한", {{QInputMethodEvent::TextFormat, 0, 1, fcitx}, {QInputMethodEvent::Cursor, 1, 1}});
+        QCoreApplication::sendEvent(&editor, &composing);
+        QVERIFY(editor.isComposing());
+
+        QTextCharFormat shown;
+        shown.setForeground(editor.palette().text());
+        for (const QTextLayout::FormatRange &range : editor.document()->firstBlock().layout()->formats()) {
+            if (range.start <= line.size() && line.size() < range.start + range.length)
+                shown.merge(range.format);
+        }
+        QCOMPARE(shown.underlineStyle(), QTextCharFormat::DashUnderline);
+        const double ratio = contrast(shown.foreground().color(), shown.background().color());
+        QVERIFY2(ratio >= 4.5, qPrintable(QString::number(ratio)));
+
+        QInputMethodEvent committing;
+        committing.setCommitString("한");
+        QCoreApplication::sendEvent(&editor, &committing);
+        QCOMPARE(editor.code(), line + "한");
     }
 
     void aKillIsMarkedAboveTheLineThatItPrecedes()

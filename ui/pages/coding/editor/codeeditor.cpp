@@ -13,11 +13,33 @@
 #include <QPainter>
 #include <QScrollBar>
 #include <QTextBlock>
+#include <QInputMethodEvent>
 
 #include <algorithm>
 #include <utility>
 
 namespace retrylab {
+
+namespace {
+
+/// The highlighter's colour overrides that of the text being composed, so an input method's own background would make it
+/// unreadable.
+QList<QInputMethodEvent::Attribute> withPreeditBackground(QList<QInputMethodEvent::Attribute> attributes,
+                                                          const QColor &background)
+{
+    for (QInputMethodEvent::Attribute &attribute : attributes) {
+        if (attribute.type != QInputMethodEvent::TextFormat)
+            continue;
+        QTextFormat format = attribute.value.value<QTextFormat>();
+        format.clearForeground();
+        if (format.background().style() != Qt::NoBrush)
+            format.setBackground(background);
+        attribute.value = format;
+    }
+    return attributes;
+}
+
+} // namespace
 
 CodeEditor::CodeEditor(QWidget *parent)
     : QPlainTextEdit(parent), m_gutter(new QWidget(this)), m_highlighter(new PythonHighlighter(this))
@@ -164,9 +186,12 @@ void CodeEditor::inputMethodEvent(QInputMethodEvent *event)
     const bool isStray = std::exchange(m_isUntouched, false) && committed.size() == 1 &&
                          committed[0].script() == QChar::Script_Hangul;
     if (isReadOnly() || isStray)
-        event->ignore();
-    else
-        QPlainTextEdit::inputMethodEvent(event);
+        return event->ignore();
+    QInputMethodEvent readable(event->preeditString(),
+                               withPreeditBackground(event->attributes(), colorsOf(palette()).transactionFill));
+    readable.setCommitString(committed, event->replacementStart(), event->replacementLength());
+    QPlainTextEdit::inputMethodEvent(&readable);
+    event->setAccepted(readable.isAccepted());
 }
 
 void CodeEditor::insertFromMimeData(const QMimeData *source)
