@@ -14,6 +14,8 @@
 #include "widgets/style.h"
 #include "widgets/taborder.h"
 #include "widgets/textwidgets.h"
+#include "model/history/testedcauses.h"
+#include "narration/whytopics.h"
 
 #include <QEvent>
 #include <QHBoxLayout>
@@ -27,6 +29,7 @@ namespace retrylab {
 namespace {
 
 constexpr int kLinesForStepsAndSystem = 40; ///< The height, in lines of text, from which both are shown before a run.
+constexpr int kLinesForTraceAndWhy = 34;    ///< Below it, the explanation of a repair opens only on request.
 constexpr qreal kMostLessonStepScale = 1.25;
 
 /// The step list shows neither constraints nor a second design.
@@ -44,6 +47,15 @@ QString firstBranchOf(const Design &design)
             return text;
     }
     return {};
+}
+
+/// The rule for a cause says how to remove it, which is the answer to a repair.
+void removeRemedies(Why &why, const Moment &end)
+{
+    if (why.request < 0)
+        return;
+    for (const Cause &cause : testedCauses(end, why.request))
+        why.paragraphs.removeAll(topicOfCause(cause, end.experiment()).paragraph);
 }
 
 } // namespace
@@ -174,7 +186,9 @@ void LessonStage::showRun(const QString &moment)
         shown.fault = (run.mends ? timeline().experiment() : run.experiment).fault;
         m_steps->setExperiment(shown);
     }
-    m_showWhy->setChecked(m_wantsWhy || !(isSingle || found.cut)); // The diagram shows only one example of a search.
+    const bool isSearch = !isSingle && !found.cut; // The diagram shows only one example of it.
+    const bool isCrowded = run.mends && height() < kLinesForTraceAndWhy * fontMetrics().height();
+    m_showWhy->setChecked(m_wantsWhy || (isSearch && !isCrowded));
     showCommit();
     showPosition(found.events.value(m_moment, m_viewer.eventCount()));
     retranslate();
@@ -214,6 +228,8 @@ void LessonStage::showPosition(qsizetype count)
     const bool isSummary = found.cut || dropsWork || (found.schedules && m_moment == u"all");
     Why why = isSummary ? explainFinding(found, m_moment)
                         : explain(timeline().latest(), m_viewer.timelineView()->openedRequest());
+    if (std::ranges::any_of(m_runs, [](const LessonRun &run) { return run.mends.has_value(); }))
+        removeRemedies(why, timeline().latest());
     if (const QString conditions = cutConditionsSentence(timeline().latest()); !found.cut && !conditions.isEmpty())
         why.paragraphs.prepend(conditions);
     why.verdict = isJudged ? std::optional(judgementOf(timeline().latest())) : std::nullopt;
