@@ -25,6 +25,7 @@ struct PuzzleState
     bool isWon = false;
     std::optional<Error> error = {};
 
+    bool wasLastMoveDecision = false;
     Moment beforeLastMove = Moment();
     QList<Event> lastEvents = {};      ///< Caused by the last move.
     QByteArray keyBeforeLastMove = {}; ///< See PuzzleRun::keepStateKeys().

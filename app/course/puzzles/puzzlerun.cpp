@@ -153,6 +153,7 @@ void PuzzleRun::execute(PuzzleOffer offer)
 {
     m_runningBeforeMove = m_state.runningWorker;
     m_state.moves.append(offer.move);
+    m_state.wasLastMoveDecision = offer.decision.has_value();
     if (offer.decision)
         m_state.decisions.append(*offer.decision);
     if (offer.move.is(Choice::Kind::Step))

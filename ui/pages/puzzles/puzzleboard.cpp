@@ -3,6 +3,7 @@
 #include "views/questions/questionbox.h"
 #include "widgets/card.h"
 #include "widgets/theme.h"
+#include "support/i18n/contexts.h"
 
 #include <QBoxLayout>
 #include <QLabel>
@@ -51,7 +52,9 @@ public:
         for (qsizetype i = 0; i < std::ssize(m_buttons); ++i) {
             MoveButton *button = m_buttons[std::size_t(i)];
             const PuzzleActor::Action action = actor.actions.value(i);
-            const bool isOffered = i < actor.actions.size() && state.offerOf(action.move);
+            const PuzzleOffer *offer = i < actor.actions.size() ? state.offerOf(action.move) : nullptr;
+            const bool isOffered = offer != nullptr;
+            button->setToolTip(isOffered && offer->decision ? LessonText::tr("Counts as a decision") : QString());
             button->setMove(action.move);
             button->setText(action.text);
             button->setAccessibleName(u"%1, %2: %3"_s.arg(actor.name, actor.status, action.text));

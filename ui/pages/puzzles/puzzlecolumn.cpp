@@ -2,7 +2,6 @@
 
 #include "course/lessons/markdown.h"
 #include "course/puzzles/puzzleactors.h"
-#include "course/puzzles/puzzlelimits.h"
 #include "course/puzzles/puzzlestatus.h"
 #include "pages/puzzles/puzzleboard.h"
 #include "pages/puzzles/scrollpane.h"
@@ -56,6 +55,17 @@ StepList stepsWithProcesses(const Moment &moment)
     return list;
 }
 
+/// The position in the list of the next step of the process that moved last. Nothing before and after a play.
+std::optional<int> stepToFollow(const PuzzleState &state)
+{
+    if (state.moves.isEmpty() || state.isOver())
+        return std::nullopt;
+    const WorkerStatus worker = state.moment.workers().value(state.runningWorker);
+    if (!worker.isWorking())
+        return 0;
+    return worker.step + (worker.relay ? int(state.moment.experiment().design.steps.size()) : 0);
+}
+
 /// Of the facts in the lesson's text, only the result of this run is known.
 QString conceptHtml(const Lesson &lesson, const Question &question, const Moment &end)
 {
@@ -71,23 +81,20 @@ QString conceptHtml(const Lesson &lesson, const Question &question, const Moment
 } // namespace
 
 PuzzleColumn::PuzzleColumn(QLayout *controls)
-    : m_goal(proseLabel()), m_progress(proseLabel()), m_limitsTitle(new SectionTitle), m_limits(proseLabel()),
-      m_stepsTitle(new SectionTitle), m_movesTitle(new SectionTitle), m_concept(proseLabel()), m_steps(new StepListView),
-      m_board(new PuzzleBoard),
-      m_rules(new ScrollPane(this, 100, {m_goal, m_progress, m_limitsTitle, m_limits, m_stepsTitle, m_steps})),
+    : m_goal(proseLabel()), m_progress(proseLabel()), m_stepsTitle(new SectionTitle), m_movesTitle(new SectionTitle),
+      m_concept(proseLabel()), m_steps(new StepListView), m_board(new PuzzleBoard),
+      m_rules(new ScrollPane(this, 100, {m_goal, m_progress, m_stepsTitle, m_steps})),
       m_moves(new ScrollPane(this, 45, {m_board, m_concept}))
 {
     setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Preferred);
-    for (const auto &[label, name] : {std::pair(m_goal, u"puzzleGoal"_s),
-                                      {m_progress, u"puzzleProgress"_s},
-                                      {m_limits, u"puzzleLimits"_s},
-                                      {m_concept, u"puzzleConcept"_s}}) {
+    for (const auto &[label, name] :
+         {std::pair(m_goal, u"puzzleGoal"_s), {m_progress, u"puzzleProgress"_s}, {m_concept, u"puzzleConcept"_s}}) {
         label->setObjectName(name);
         label->setTextFormat(label == m_concept ? Qt::RichText : Qt::PlainText);
         label->setTextInteractionFlags(Qt::NoTextInteraction); // A click must not take the focus from the puzzle.
         label->setFocusPolicy(Qt::TabFocus);                   // For screen readers.
     }
-    for (QLabel *title : {m_limitsTitle, m_stepsTitle, m_movesTitle})
+    for (QLabel *title : {m_stepsTitle, m_movesTitle})
         title->setContentsMargins(0, kPageSpacing, 0, 0);
     auto *column = new QVBoxLayout(this);
     column->setContentsMargins(kPageMargin - 2, kPageSpacing, kPageMargin - 2, 2);
@@ -98,6 +105,7 @@ PuzzleColumn::PuzzleColumn(QLayout *controls)
     column->addStretch();
     column->addSpacing(kPageSpacing);
     column->addLayout(controls);
+    connect(m_rules->verticalScrollBar(), &QScrollBar::rangeChanged, this, &PuzzleColumn::scrollRules);
 }
 
 void PuzzleColumn::setState(const Lesson &lesson, const Question &question, const PuzzleState &state, const QList<Event> &events)
@@ -109,8 +117,6 @@ void PuzzleColumn::setState(const Lesson &lesson, const Question &question, cons
     m_goal->setFont(large);
     m_goal->setText(tr("Goal: %1").arg(toPlainText(goal).simplified()));
     m_progress->setText(puzzleProgress(question, state).join(u'\n'));
-    m_limitsTitle->setText(tr("Limits"));
-    m_limits->setText(puzzleLimits(puzzle, state).join(u'\n'));
 
     m_stepsTitle->setText(tr("Steps"));
     m_steps->setList(stepsWithProcesses(state.moment));
@@ -124,8 +130,14 @@ void PuzzleColumn::setState(const Lesson &lesson, const Question &question, cons
     m_concept->setText(state.isWon ? conceptHtml(lesson, question, state.moment) : QString());
     m_concept->setAccessibleName(plainProse(m_concept->text()));
     m_concept->setVisible(state.isWon);
-    if (state.moves.isEmpty())
-        m_rules->verticalScrollBar()->setValue(0);
+    m_followedStep = stepToFollow(state);
+    scrollRules();
+}
+
+/// If the goal and the steps do not both fit, a play scrolls as far down as it can without hiding the step that it has reached.
+void PuzzleColumn::scrollRules()
+{
+    m_rules->verticalScrollBar()->setValue(m_followedStep ? m_steps->y() + *m_followedStep * fontMetrics().height() : 0);
 }
 
 QWidget *PuzzleColumn::setTabOrderAfter(QWidget *previous)

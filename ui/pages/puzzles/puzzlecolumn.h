@@ -4,6 +4,8 @@
 
 #include <QWidget>
 
+#include <optional>
+
 class QLabel;
 class QLayout;
 
@@ -13,7 +15,7 @@ class PuzzleBoard;
 class ScrollPane;
 class StepListView;
 
-/// The grey column of a puzzle: its goal, limits, steps and moves. After a win, the lesson's explanation replaces the moves.
+/// The grey column of a puzzle: its goal, steps and moves. After a win, the lesson's explanation replaces the moves.
 class PuzzleColumn : public QWidget
 {
     Q_OBJECT
@@ -33,7 +35,10 @@ protected:
     void paintEvent(QPaintEvent *event) override;
 
 private:
-    QLabel *m_goal, *m_progress, *m_limitsTitle, *m_limits, *m_stepsTitle, *m_movesTitle, *m_concept;
+    void scrollRules();
+
+    std::optional<int> m_followedStep;
+    QLabel *m_goal, *m_progress, *m_stepsTitle, *m_movesTitle, *m_concept;
     StepListView *m_steps;
     PuzzleBoard *m_board;
     ScrollPane *m_rules, *m_moves;

@@ -19,10 +19,14 @@ using namespace Qt::StringLiterals;
 
 namespace retrylab {
 
+namespace {
+constexpr int kOpeningHeaderPercent = 55, kPlayingHeaderPercent = 30;
+}
+
 PuzzleStage::PuzzleStage()
-    : m_title(new SectionTitle), m_intro(proseLabel()), m_hints(proseLabel()), m_keys(new NoteLabel),
-      m_header(new ScrollPane(this, 30, {m_title, m_intro, m_hints})), m_headline(new HeadlineBar), m_tabs(new QTabBar),
-      m_guide(new StepGuide), m_tables(new FieldColumn(m_viewer.tables())), m_body(new QHBoxLayout)
+    : m_title(new SectionTitle), m_intro(proseLabel()), m_limits(proseLabel()), m_hints(proseLabel()), m_keys(new NoteLabel),
+      m_header(new ScrollPane(this, kOpeningHeaderPercent, {m_title, m_intro, m_limits, m_hints})), m_headline(new HeadlineBar),
+      m_tabs(new QTabBar), m_guide(new StepGuide), m_tables(new FieldColumn(m_viewer.tables())), m_body(new QHBoxLayout)
 {
     setBackgroundRole(QPalette::Base);
     setAutoFillBackground(true);
@@ -30,7 +34,8 @@ PuzzleStage::PuzzleStage()
     m_viewer.tables()->setProperty(kFramelessProperty, true);
     m_title->setWordWrap(true);
     m_hints->setObjectName(u"puzzleHints"_s);
-    for (QLabel *label : {m_intro, m_hints})
+    m_limits->setObjectName(u"puzzleLimits"_s);
+    for (QLabel *label : {m_intro, m_limits, m_hints})
         label->setTextInteractionFlags(Qt::NoTextInteraction);
     m_keys->setObjectName(u"puzzleKeys"_s);
     m_keys->setWordWrap(true);
@@ -45,7 +50,7 @@ PuzzleStage::PuzzleStage()
     TimelineView *trace = m_viewer.timelineView();
     trace->setObjectName(u"puzzleHistory"_s);
     trace->setProperty(kFramelessProperty, true);
-    for (QWidget *part : std::initializer_list<QWidget *>{m_intro, m_hints, m_guide})
+    for (QWidget *part : std::initializer_list<QWidget *>{m_intro, m_limits, m_hints, m_guide})
         part->setFocusPolicy(Qt::TabFocus); // After a click, the puzzle's own keys keep working.
     for (QWidget *part : std::initializer_list<QWidget *>{trace, m_guide, m_tables})
         part->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
@@ -66,7 +71,7 @@ PuzzleStage::PuzzleStage()
     page->addWidget(m_keys);
     connect(m_tabs, &QTabBar::currentChanged, this, &PuzzleStage::arrange);
     connect(m_header->verticalScrollBar(), &QScrollBar::rangeChanged, this, [this](int, int end) {
-        m_header->verticalScrollBar()->setValue(m_hints->isHidden() ? 0 : end); // The newest hint is the last.
+        m_header->verticalScrollBar()->setValue(m_hints->isHidden() && !m_hasMoved ? 0 : end); // The end is what changes.
     });
 }
 
@@ -83,6 +88,14 @@ void PuzzleStage::setTexts(const QString &title, const QString &intro, const QSt
     m_tabs->setTabText(Trace, tr("Trace"));
     m_tabs->setTabText(Sql, u"SQL"_s);
     m_tabs->setTabText(Tables, tr("Tables"));
+}
+
+void PuzzleStage::setLimits(const QStringList &limits, bool hasMoved)
+{
+    m_limits->setText(u"<b>%1</b> %2"_s.arg(tr("Limits:"), limits.join(u' ').toHtmlEscaped()));
+    m_limits->setAccessibleName(plainProse(m_limits->text()));
+    m_hasMoved = hasMoved;
+    m_header->setMaxPercent(hasMoved ? kPlayingHeaderPercent : kOpeningHeaderPercent);
 }
 
 void PuzzleStage::setRecording(const Recording &recording, const std::optional<Why> &explanation)

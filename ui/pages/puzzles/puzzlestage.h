@@ -14,8 +14,8 @@ class HeadlineBar;
 class ScrollPane;
 class StepGuide;
 
-/// The white part of a puzzle: its introduction, the headline and trace, and the tables. In a narrow window, the tables are below
-/// the trace. If it is also low, they get a tab.
+/// The white part of a puzzle: its introduction and limits, the headline and trace, and the tables. In a narrow window, the
+/// tables are below the trace. If it is also low, they get a tab.
 class PuzzleStage : public QWidget
 {
     Q_OBJECT
@@ -25,6 +25,8 @@ public:
     HeadlineBar &headline() const { return *m_headline; }
     /// Uses the current language and palette. `intro` and `hints` are HTML.
     void setTexts(const QString &title, const QString &intro, const QString &hints, const QString &keys);
+    /// Before the first move, the trace is nearly empty, so the texts above it get more room.
+    void setLimits(const QStringList &limits, bool hasMoved);
     void setRecording(const Recording &recording, const std::optional<Why> &explanation);
     void showTrace();
     void setTabOrderAfter(QWidget *previous);
@@ -36,8 +38,9 @@ private:
     enum Tab { Trace, Sql, Tables };
     void arrange();
 
+    bool m_hasMoved = false;
     RunViewer m_viewer{"puzzleRewind", RunTables::Arrangement::Column};
-    QLabel *m_title, *m_intro, *m_hints, *m_keys;
+    QLabel *m_title, *m_intro, *m_limits, *m_hints, *m_keys;
     ScrollPane *m_header;
     HeadlineBar *m_headline;
     QTabBar *m_tabs;

@@ -13,6 +13,7 @@
 #include "widgets/screenreader.h"
 #include "widgets/style.h"
 #include "widgets/textwidgets.h"
+#include "course/puzzles/puzzlelimits.h"
 
 #include <QApplication>
 #include <QBoxLayout>
@@ -237,6 +238,7 @@ void PuzzleView::refresh()
     for (const QString &hint : asked.hints.mid(0, m_state.isWon ? 0 : m_hints))
         hints << u"**%1** %2"_s.arg(tr("Hint:"), hint.trimmed());
     m_stage->setTexts(prose.title, intro, hints.isEmpty() ? QString() : toHtml(hints.join(u"  \n")), keysText());
+    m_stage->setLimits(puzzleLimits(m_puzzle, m_state), !m_state.moves.isEmpty());
     m_stage->setRecording(m_recording, puzzleExplanation(m_state));
     m_stage->headline().showHeadline(puzzleHeadline(*m_question, m_state, m_recording, m_followsSolution));
     m_column->setState(*m_lesson, *m_question, m_state, m_recording.events);

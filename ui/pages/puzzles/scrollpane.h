@@ -31,6 +31,12 @@ public:
         parent->installEventFilter(this);
     }
 
+    void setMaxPercent(int percent)
+    {
+        m_maxPercent = percent;
+        updateGeometry();
+    }
+
     QSize minimumSizeHint() const override { return {0, 0}; }
     QSize sizeHint() const override { return {0, std::min(neededHeight(), parentWidget()->height() * m_maxPercent / 100)}; }
 

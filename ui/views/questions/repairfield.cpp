@@ -102,7 +102,7 @@ void RepairField::changeEvent(QEvent *event)
 void RepairField::retranslate()
 {
     const auto problem = problemOf(m_now);
-    const QString moves = m_task.fewest > 0 ? tr("Moves: %1 (bonus for %2)").arg(m_moves).arg(m_task.fewest)
+    const QString moves = m_task.fewest > 0 ? tr("Moves: %1 (★ for at most %2)").arg(m_moves).arg(m_task.fewest)
                                             : tr("Moves: %1").arg(m_moves);
     m_count->setText(problem ? moves + QStringLiteral(" · ") + problem->text() : moves);
     m_count->setToolTip(tr("Any correct repair passes. Moving, adding, removing or replacing one step counts as one move."));

@@ -21,6 +21,8 @@
 #include "views/steps/steplistview.h"
 #include "widgets/style.h"
 #include "widgets/theme.h"
+#include "model/history/testedcauses.h"
+#include "narration/whytopics.h"
 
 #include <QAccessible>
 #include <QCheckBox>
@@ -289,8 +291,14 @@ private Q_SLOTS:
         clickAndWait("puzzleRestart");
         click<QToolButton>("puzzleHint");
         QVERIFY(label("puzzleHints").contains("no reply"));
-        play("k1 c1 2 k2 c1 3");
+        play("k1");
+        QVERIFY(puzzleHeadline().detail.endsWith("That counted as a decision."));
+        QVERIFY2(label("puzzleProgress").endsWith("Decisions: 1 (★ for at most 1)"), qPrintable(label("puzzleProgress")));
+        play("c1");
+        QVERIFY(!puzzleHeadline().detail.contains("decision"));
+        play("2 k2 c1 3");
         QCOMPARE(puzzleHeadline().text, QStringLiteral("Solved!"));
+        QVERIFY2(puzzleHeadline().detail.endsWith("fewer decisions: 1 instead of 2."), qPrintable(puzzleHeadline().detail));
         QVERIFY(label("puzzleConcept").contains("at-least-once"));
         QCOMPARE(scoreOf(id), QStringLiteral("✓"));
         QTRY_COMPARE(activityOf(id, "break"), (TaskActivity{2, 1, false}));
@@ -521,7 +529,7 @@ private Q_SLOTS:
     void boardExplainsItsState()
     {
         openPuzzle(QStringLiteral("50-told-to-go-away"));
-        QVERIFY(puzzleHeadline().detail.contains("is a decision"));
+        QVERIFY(puzzleHeadline().detail.contains("counts as a decision"));
         play("1 2 w2");
         QVERIFY2(label("puzzleProgress").contains("1 (goal: 1)"), qPrintable(label("puzzleProgress")));
         QVERIFY2(puzzleHeadline().detail.contains("Now play the run to its end"), qPrintable(puzzleHeadline().detail));
@@ -565,6 +573,50 @@ private Q_SLOTS:
         const QWidget *trace = find<TimelineView>("puzzleHistory"), *tables = puzzle().findChild<RunTables *>();
         QTRY_VERIFY(trace->isVisible() && tables->isVisible());
         QTRY_VERIFY(tables->mapTo(&puzzle(), QPoint()).x() >= trace->mapTo(&puzzle(), QPoint(trace->width(), 0)).x());
+    }
+
+    void smallWindowShowsTheStepsAndLimits_data() { everyPuzzleIsWonByClicks_data(); }
+    SLOW void smallWindowShowsTheStepsAndLimits()
+    {
+        QFETCH(QString, language);
+        openWindow({960, 540});
+        Language::use(language);
+        for (const char *id : {"46-no-kill-needed", "51-not-dead-only-slow", "55-one-takeover-after-another"}) {
+            openPuzzle(QString::fromLatin1(id));
+            const auto *steps = find<PuzzleColumn>()->findChild<StepListView *>();
+            QTRY_VERIFY2(isWhollyVisible(find<QLabel>("puzzleGoal")) && isWhollyVisible(find<QLabel>("puzzleLimits")), id);
+            for (const MoveButton *button : puzzle().findChildren<MoveButton *>())
+                QTRY_VERIFY2(!button->isVisible() || isWhollyVisible(button), id);
+            const auto showsStep = [steps](int step) {
+                const QRect shown = steps->visibleRegion().boundingRect();
+                return shown.contains(1, steps->height() * (2 * step + 1) / (2 * steps->itemCount()));
+            };
+            for (int step = 1; step < steps->itemCount(); ++step) {
+                awaitState([this] { QTest::keyClick(&puzzle(), Qt::Key_1); });
+                const WorkerStatus worker = puzzle().state().moment.workers().value(0);
+                savePicture(QString("small-%1-%2-%3").arg(id, language).arg(step));
+                QTRY_VERIFY2(worker.isWorking() && showsStep(worker.step), qPrintable(QString("%1, step %2").arg(id).arg(step)));
+            }
+        }
+        QCOMPARE(m_window->size(), QSize(960, 540));
+    }
+
+    SLOW void aRepairExplainsItsFailureWithoutTheFix()
+    {
+        const auto shownWhy = [this] { return find<LessonStage>()->findChild<QTextEdit *>("why")->toPlainText(); };
+        openWindow({1366, 768});
+        openLesson(QStringLiteral("61-the-early-commit"));
+        QTRY_VERIFY(find<QLabel>("originalFailure")->isVisible());
+        QVERIFY2(shownWhy().contains("It crashed before") && !shownWhy().contains("one transaction"), qPrintable(shownWhy()));
+        rebuild(find<LessonPage>()->lesson()->runs[0].experiment.design.steps,
+                "begin-immediate,look-up,insert-record,commit,insert-job,reply");
+        attack();
+        for (const LessonRun &run : find<LessonPage>()->runs()) {
+            find<LessonStage>()->show(run.id, {});
+            const Moment &end = find<LessonStage>()->timeline().latest();
+            for (const Cause &cause : testedCauses(end, 0))
+                QVERIFY2(!shownWhy().contains(topicOfCause(cause, end.experiment()).paragraph), qPrintable(shownWhy()));
+        }
     }
 
     void limitsAreShownBeforeTheFirstMove_data()
@@ -676,7 +728,7 @@ private Q_SLOTS:
         openLesson(id);
         QTRY_VERIFY(find<QLabel>("originalFailure")->isVisible());
         QTest::keyClick(find<QCheckBox>("repairLease"), Qt::Key_Space);
-        QCOMPARE(label("moves"), "Moves: 1 (bonus for 1)");
+        QCOMPARE(label("moves"), "Moves: 1 (★ for at most 1)");
         QVERIFY(find<QAction>("runLesson")->isEnabled());
         savePicture("lease");
         openLesson(QStringLiteral("71-finished-too-late"));
@@ -829,12 +881,12 @@ private Q_SLOTS:
         editor->setFocus();
         QTest::keyClick(editor, Qt::Key_Home);
         QTest::keyClick(editor, Qt::Key_Delete); // Without BEGIN, COMMIT cannot run.
-        QVERIFY2(label("moves").startsWith("Moves: 1 (bonus for 1) · "), qPrintable(label("moves")));
+        QVERIFY2(label("moves").startsWith("Moves: 1 (★ for at most 1) · "), qPrintable(label("moves")));
         click<QPushButton>("asItWas");
         QTest::keyClick(editor, Qt::Key_Home);
         QTest::keyClick(editor, Qt::Key_Down);
         QTest::keyClick(editor, Qt::Key_Delete); // Without a look at the records, a retry does it again.
-        QCOMPARE(label("moves"), "Moves: 1 (bonus for 1)");
+        QCOMPARE(label("moves"), "Moves: 1 (★ for at most 1)");
         attack();
         QCOMPARE(find<QComboBox>("lessonRuns")->currentText(), "your version of the server"); // And not the one before it.
         QVERIFY2(find<QLabel>("result")->text().contains(QStringLiteral("✗")), qPrintable(label("result")));
