@@ -161,7 +161,9 @@ PageView *PageRouter::makeDurability()
 
 PageView *PageRouter::makeRetention()
 {
-    return new RetentionView(m_workerProgram);
+    m_retention = new RetentionView(m_workerProgram);
+    m_retention->restoreSettings(QSettings().value(QStringLiteral("retention")).toByteArray());
+    return m_retention;
 }
 
 PageView *PageRouter::makeLessons()
@@ -235,6 +237,8 @@ void PageRouter::restore(const QSettings &settings)
     m_labLayout = settings.value(QStringLiteral("layout")).toByteArray();
     if (m_lab)
         restoreLab();
+    if (m_retention)
+        m_retention->restoreSettings(settings.value(QStringLiteral("retention")).toByteArray());
 }
 
 void PageRouter::restoreLab()
@@ -247,6 +251,8 @@ void PageRouter::restoreLab()
 
 void PageRouter::save(QSettings &settings) const
 {
+    if (m_retention)
+        settings.setValue(QStringLiteral("retention"), m_retention->saveSettings());
     if (!m_lab)
         return;
     settings.setValue(QStringLiteral("layout"), m_lab->saveLayout());

@@ -20,6 +20,7 @@ class LessonsView;
 class MessageBar;
 class Pages;
 class PageView;
+class RetentionView;
 
 /// Creates each page of the window on first use, and carries experiments from the other pages to the
 /// lab page. It knows nothing about menus or the toolbar.
@@ -98,6 +99,7 @@ private:
     LabView *m_lab = nullptr;
     LessonsView *m_lessons = nullptr;
     DesignsView *m_designsPage = nullptr;
+    RetentionView *m_retention = nullptr;
     std::function<LectureView *()> m_makeLecture;
     LectureView *m_lecture = nullptr;
     QByteArray m_labLayout; ///< From the settings, until the lab page is created.

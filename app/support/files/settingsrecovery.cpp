@@ -31,7 +31,7 @@ std::optional<SettingType> typeOfSetting(const QString &key)
         add(SettingType::Number, u"page presentationTextSize scheme speed textSize figure/width"_s);
         add(SettingType::Flag, u"animations asksAtDeath designCode hideOutcomes figure/masked"_s);
         add(SettingType::Bytes, u"geometry layout"_s);
-        add(SettingType::Json, u"experiment"_s);
+        add(SettingType::Json, u"experiment retention"_s);
         return all;
     }();
     if (key.startsWith(u"designs/own-"))

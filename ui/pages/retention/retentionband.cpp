@@ -218,6 +218,34 @@ bool RetentionBand::showsFocusOn(Handle handle) const
     return handle == m_handle && hasFocus() && !isBeingPrinted(*this);
 }
 
+QString RetentionBand::uncoveredText() const
+{
+    const Retention &periods = m_shown.periods;
+    if (periods.dangerSeconds() == 0)
+        return tr("no record at the last moment");
+    const QString length = durationText(periods.dangerSeconds() * 1000);
+    return (periods.policy == Retention::Policy::Refuse ? tr("rejected as old: %1") : tr("unsafe: no record for %1")).arg(length);
+}
+
+/// The two dashed lines and the retry's line divide the row. The label takes the place with room that is nearest to the shaded
+/// area, or else the widest.
+QRectF RetentionBand::uncoveredLabelBox() const
+{
+    const qreal from = x(m_shown.periods.keepSeconds), to = x(m_shown.periods.windowSeconds);
+    const qreal wanted = fontMetrics().horizontalAdvance(uncoveredText()) + em() / 2;
+    std::array lines{0.0, from, to, x(m_shown.retrySeconds), qreal(width())};
+    std::ranges::sort(lines);
+    QList<QRectF> places;
+    for (std::size_t i = lines.size() - 1; i > 0; --i) {
+        const qreal room = std::min(wanted, lines.at(i) - lines.at(i - 1));
+        const qreal left = lines.at(i - 1) >= to ? lines.at(i - 1) : lines.at(i) - room;
+        places << QRectF(left, kUncoveredTextTop * em(), room, em() * 1.15);
+    }
+    return std::ranges::min(places, {}, [from, to](const QRectF &place) {
+        return std::pair(-place.width(), std::max({0.0, from - place.center().x(), place.center().x() - to}));
+    });
+}
+
 /// The allowed retries that find no record.
 void RetentionBand::paintUncovered(QPainter &painter) const
 {
@@ -234,16 +262,8 @@ void RetentionBand::paintUncovered(QPainter &painter) const
     painter.setPen(QPen(ink, 1.2, Qt::DashLine));
     painter.drawLine(box.topLeft(), box.bottomLeft());
     painter.drawLine(box.topRight(), box.bottomRight());
-
-    const QString length = durationText(periods.dangerSeconds() * 1000);
-    QString text = (rejects ? tr("rejected as old: %1") : tr("unsafe: no record for %1")).arg(length);
-    if (periods.dangerSeconds() == 0)
-        text = tr("no record at the last moment");
-    const qreal wide = fontMetrics().horizontalAdvance(text) + em(), retry = x(m_shown.retrySeconds);
-    QRectF label(std::max(0.0, box.right() - wide), kUncoveredTextTop * em(), wide, em() * 1.15);
-    if (retry > label.left() && retry < label.right()) // The retry's line must not cross it.
-        label.moveLeft(retry >= wide ? retry - wide : retry);
-    painter.drawText(label, Qt::AlignCenter, text);
+    const QRectF label = uncoveredLabelBox();
+    painter.drawText(label, Qt::AlignCenter, fontMetrics().elidedText(uncoveredText(), Qt::ElideRight, int(label.width())));
 }
 
 void RetentionBand::paintBar(QPainter &painter, Handle bar, const QColor &ink, const QColor &fill) const

@@ -26,6 +26,8 @@ public:
     void moveBy(Handle handle, int steps);
     /// The point for a time, in the handle's row.
     QPoint pointOf(qint64 seconds, Handle row = Retry) const;
+    /// The place of the text about the retries that find no record. No line crosses it.
+    QRectF uncoveredLabelBox() const;
 
     int itemCount() const override { return Keep + 1; }
     int currentItem() const override { return m_handle; }
@@ -57,6 +59,7 @@ private:
     qreal x(qint64 seconds) const;
     QString nameOf(Handle bar) const;
     QString retryText(qint64 seconds) const;
+    QString uncoveredText() const;
     QRectF boxOf(Handle handle) const;
     std::optional<Handle> handleAt(const QPointF &point) const;
     bool showsFocusOn(Handle handle) const;

@@ -13,6 +13,8 @@
 #include "widgets/textwidgets.h"
 
 #include <QEvent>
+#include <QJsonDocument>
+#include <QJsonObject>
 
 #include <algorithm>
 
@@ -81,6 +83,35 @@ void RetentionView::createLayout()
     columns->addWidget(middle, 1);
     columns->addWidget(new ColumnLine);
     columns->addWidget(m_right);
+}
+
+QByteArray RetentionView::saveSettings() const
+{
+    const QJsonObject json{{u"retrySeconds"_s, m_wanted.retrySeconds},
+                           {u"windowSeconds"_s, m_wanted.periods.windowSeconds},
+                           {u"keepSeconds"_s, m_wanted.periods.keepSeconds},
+                           {u"rejectsOld"_s, m_wanted.periods.policy == Retention::Policy::Refuse}};
+    return QJsonDocument(json).toJson(QJsonDocument::Compact);
+}
+
+void RetentionView::restoreSettings(const QByteArray &saved)
+{
+    const QJsonObject json = QJsonDocument::fromJson(saved).object();
+    RetentionSettings settings = m_wanted;
+    const auto restore = [&json](QStringView key, qint64 &seconds) {
+        if (const qint64 value = json[key].toInteger(); value >= 1 && value <= Retention::longestSeconds)
+            seconds = value;
+    };
+    restore(u"retrySeconds", settings.retrySeconds);
+    restore(u"windowSeconds", settings.periods.windowSeconds);
+    restore(u"keepSeconds", settings.periods.keepSeconds);
+    if (const QJsonValue rejects = json[u"rejectsOld"]; rejects.isBool())
+        settings.periods.policy = rejects.toBool() ? Retention::Policy::Refuse : Retention::Policy::TakeAsNew;
+    if (settings == m_wanted)
+        return;
+    m_result = {settings};
+    showResult();
+    start();
 }
 
 /// Runs the settings in the fields, and drops the runs of any others.

@@ -28,6 +28,11 @@ public:
     const RetentionResult &result() const { return m_result; }
     bool isRunning() const { return m_isRunning; }
 
+    /// The settings of the last run that was started, as a JSON object.
+    QByteArray saveSettings() const;
+    /// A value that is missing or invalid stays as it is.
+    void restoreSettings(const QByteArray &saved);
+
     void start() override;
     StartAction startAction() const override { return StartAction::OnPage; }
     void step(int by) override;

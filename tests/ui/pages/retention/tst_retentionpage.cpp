@@ -147,6 +147,47 @@ private Q_SLOTS:
         QTRY_VERIFY(page().width() <= page().parentWidget()->width());
     }
 
+    void theSettingsAreKeptAcrossARestart()
+    {
+        type("keepPeriod", "90m");
+        type("retryWindow", "2d");
+        type("askAgainAt", "5h");
+        clickSegment("expiryPolicy", 1);
+        QVERIFY(m_window->close());
+        openWindow({1366, 768}); // This session never shows the page.
+        QVERIFY(m_window->close());
+        openWindow({1366, 768});
+        m_window->showPage(MainWindow::Page::Retention);
+        waitForResult();
+        QVERIFY(settings() == (RetentionSettings{{5400, 48 * kHour, Retention::Policy::Refuse}, 5 * kHour}));
+        verifyOnePair();
+    }
+
+    void invalidSavedValuesAreIgnored()
+    {
+        page().restoreSettings("[");
+        page().restoreSettings(R"({"retrySeconds":0,"windowSeconds":1e15,"keepSeconds":60,"rejectsOld":"yes"})");
+        waitForResult();
+        QVERIFY(settings() == (RetentionSettings{{60, 24 * kHour}, 3 * kHour}));
+    }
+
+    void noLineCrossesTheLabelOfTheUnsafeTime()
+    {
+        RetentionBand alone;
+        for (const int width : {alone.minimumSizeHint().width(), 720}) {
+            alone.resize(width, alone.sizeHint().height());
+            for (qint64 keep = kHour; keep <= 24 * kHour; keep += kHour) {
+                for (qint64 retry = kHour; retry <= 30 * kHour; retry += kHour) {
+                    alone.showResult({{keep, 24 * kHour}, retry}, {});
+                    const QRectF label = alone.uncoveredLabelBox().adjusted(1, 0, -1, 0);
+                    QVERIFY(label.left() >= 0 && label.right() <= width && label.width() > width / 5.0);
+                    for (const qint64 line : {keep, 24 * kHour, retry})
+                        QVERIFY(!label.contains(alone.pointOf(line).x(), label.center().y()));
+                }
+            }
+        }
+    }
+
     void aWorkerThatCannotStartGivesNoVerdict()
     {
         const RetentionView view(m_folder->filePath("missing-worker"));
