@@ -175,7 +175,10 @@ int windowCommand(const Invocation &call, const Options &options)
         else
             showIcon();
         if (!announce) {
-            file.isEmpty() ? window.openLastFile(LabFiles::lastOrAsked(&window)) : window.openGiven(file);
+            if (file.isEmpty())
+                window.openLastFile(LabFiles::lastOrAsked(&window));
+            else
+                isInteractive ? window.openAny(file, true) : window.openGiven(file); // A picture is always of the Lab.
             if (isInteractive)
                 window.startRecovery(recoveryRoots());
             return;

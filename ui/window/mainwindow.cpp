@@ -1,6 +1,5 @@
 #include "window/mainwindow.h"
 
-#include "classroom/results/classfiles.h"
 #include "export/copycontroller.h"
 #include "export/figuredialog.h"
 #include "export/sheetdialog.h"
@@ -15,6 +14,7 @@
 #include "widgets/style.h"
 #include "window/appearance.h"
 #include "window/blankscreen.h"
+#include "window/files/givenfile.h"
 #include "window/files/labfiles.h"
 #include "window/files/lectureexporter.h"
 #include "window/files/lecturefile.h"
@@ -95,7 +95,7 @@ MainWindow::MainWindow(const QString &workerProgram, QWidget *parent)
     connect(m_blank, &QShortcut::activated, this, [this] { new BlankScreen(*this); });
     m_files = new LabFiles(this);
     connect(m_files, &LabFiles::chosen, this,
-            [this](const QString &path, bool isNew) { isNew ? openGiven(path) : openExisting(path); });
+            [this](const QString &path, bool isNew) { isNew ? openGiven(path) : openAny(path); });
     connect(m_files, &LabFiles::lectureChosen, this, [this](const QString &path) {
         m_runFiles->load(path, [this](const RunFiles::Contents &file) { m_workflow->open(file); });
     });
@@ -449,15 +449,19 @@ void MainWindow::dragEnterEvent(QDragEnterEvent *event)
 
 void MainWindow::dropEvent(QDropEvent *event)
 {
-    openExisting(LabFiles::dragged(*event->mimeData()));
+    openAny(LabFiles::dragged(*event->mimeData()));
 }
 
-/// A folder or a zip file is a class's download.
-void MainWindow::openExisting(const QString &path)
+void MainWindow::openAny(const QString &path, bool mayMake)
 {
+    const auto open = [this, path, mayMake](const Result<GivenFile> &kind) {
+        if (kind && *kind == GivenFile::LabFileOrRuns)
+            return openGiven(path, mayMake);
+        openLabIfNone();
+        kind ? showClass(path) : m_messages->show(kind.error());
+    };
     BackgroundTask::run(
-        *this, [path] { return isFolderOrZip(path); },
-        [this, path](bool isClass) { isClass ? showClass(path) : openGiven(path, false); });
+        *this, [path] { return classifyGivenFile(path); }, open);
 }
 
 void MainWindow::showClass(const QString &folder)

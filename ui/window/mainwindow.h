@@ -50,6 +50,8 @@ public:
     void openLastFile(const QString &path);
     /// A lab file, or kept runs.
     void openGiven(const QString &path, bool mayMake = true);
+    /// The same, or a class download. Any other kind of file is reported.
+    void openAny(const QString &path, bool mayMake = false);
     /// What a class has handed in to this folder.
     void showClass(const QString &folder);
     void restoreSettings();
@@ -88,7 +90,6 @@ private:
     void setProjecting(bool presenting);
     QList<SavedRun> shownRuns(bool asPage) const;
     void openLabIfNone();
-    void openExisting(const QString &path);
     void saveSettings();
     void makeMenus();
     void updatePresentButton();
