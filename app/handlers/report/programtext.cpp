@@ -145,16 +145,9 @@ QStringList checkDetails(const CheckResult &result)
     }
     if (result.status == CheckResult::Status::Passed)
         return passedLines(result);
-    // The failures of one check nearly always have one cause, so only the first gets a history.
-    QStringList faults;
-    for (const ProgramFailure &failure : result.failures)
-        faults << failureWords(failure);
-    faults.removeDuplicates();
-    QStringList lines = QStringList{ProgramText::tr("Failure: %1").arg(faults.takeFirst())} +
-                        storyOf(result.failures.constFirst());
-    if (!faults.isEmpty())
-        lines << ProgramText::tr("Other outcomes of this check: %1.").arg(faults.join(QStringLiteral(", ")));
-    return lines;
+    // The failures of one check nearly always have one cause, so only the first is described.
+    const ProgramFailure &first = result.failures.constFirst();
+    return QStringList{ProgramText::tr("Failure: %1").arg(failureWords(first))} + storyOf(first);
 }
 
 QString checkStatusText(const CheckResult &result)
