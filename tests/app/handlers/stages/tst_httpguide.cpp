@@ -7,13 +7,14 @@
 #include <QCoreApplication>
 #include <QProcess>
 #include <QTemporaryDir>
+#include <QFile>
 
 #include <csignal>
 
 using namespace retrylab;
 
-/// Follows the guide "HTTP and PostgreSQL" on Debian, in one shell whose environment has only PATH. It changes only the port.
-/// tst_httpexample checks that the Korean guide has the same blocks.
+/// Follows the guide "HTTP and PostgreSQL" on Debian, in one shell whose environment has only PATH. It changes only the port,
+/// and makes a slow job last until the test releases it. tst_httpexample checks that the Korean guide has the same blocks.
 class TestHttpGuide : public QObject
 {
     Q_OBJECT
@@ -32,11 +33,16 @@ class TestHttpGuide : public QObject
         return QTest::qWaitFor(hasEnded, waitLimitMs()) && output.contains(text);
     }
 
-    void type(const QString &commands)
+    /// A slow job is held until the commands have printed `holdUntil`, if that is given.
+    void type(const QString &commands, const QString &holdUntil = {})
     {
         m_out.clear();
         m_err.clear();
+        QVERIFY(holdUntil.isEmpty() || writeWhole(m_folder.filePath("hold"), "hold"));
         m_shell.write(commands.toUtf8() + "echo \"[exit $?]\"\n");
+        const bool hasPrinted = waitFor(holdUntil.startsWith("Retrying") ? m_err : m_out, holdUntil);
+        QFile::remove(m_folder.filePath("hold"));
+        QVERIFY2(hasPrinted, qPrintable(commands + m_out + m_err));
         QVERIFY2(waitFor(m_out, "[exit "), qPrintable(commands + m_out + m_err));
     }
 
@@ -52,12 +58,17 @@ class TestHttpGuide : public QObject
     {
         for (const QString &step : ("\n" + transcript.chopped(1)).split("\n$ ", Qt::SkipEmptyParts)) {
             QStringList expected = step.split(u'\n');
-            type(expected.takeFirst() + u'\n');
+            const QString command = expected.takeFirst();
+            const QString holdUntil = expected.filter(QRegularExpression("^(000|409|Retrying after: 409)$")).value(0);
+            type(command + u'\n', holdUntil);
             // How many attempts follow the first depends on the machine's speed, as the guide says.
             const QStringList retries = expected.filter("Retrying after");
             expected.removeIf([&](const QString &line) { return retries.contains(line); });
             QCOMPARE(m_out.section("\n[exit ", 0, 0), expected.join(u'\n'));
-            QVERIFY2(retries.isEmpty() || waitFor(m_err, retries.first()), qPrintable(m_err));
+            for (const QString &retry : retries)
+                QVERIFY2(waitFor(m_err, retry), qPrintable(m_err));
+            if (holdUntil == u"000") // Nobody waits for this job, but it must come before the retry's.
+                runCommands("until [ \"$(count)\" = 1 ]; do sleep 0.1; done\n");
         }
     }
 
@@ -77,6 +88,24 @@ class TestHttpGuide : public QObject
         for (const QString &package : commands.section(u'\n', 0, 0).split(u' ').sliced(3))
             QVERIFY2(script.contains("\n" + package.toUtf8() + ": "), qPrintable(package));
         runCommands(commands.section(u'\n', 1));
+    }
+
+    /// The guide's pg_sleep(4) prefers this function, which takes an integer, to PostgreSQL's own. It waits while the file "hold"
+    /// exists. The wait is deferred to the COMMIT, to which the example's statement_timeout does not apply.
+    void replaceSleep()
+    {
+        QVERIFY(QFile::setPermissions(m_folder.path(), QFile::permissions(m_folder.path()) | QFile::ExeOther));
+        runCommands(QString(R"(psql -Xq -v ON_ERROR_STOP=1 <<'SQL'
+CREATE TABLE sleeps (seconds integer);
+CREATE FUNCTION pg_sleep(integer) RETURNS void LANGUAGE sql AS $$ INSERT INTO sleeps VALUES ($1) $$;
+CREATE FUNCTION hold() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN
+    WHILE (pg_stat_file('%1', true)).size IS NOT NULL LOOP PERFORM pg_catalog.pg_sleep(0.02); END LOOP;
+    RETURN NULL;
+END $$;
+CREATE CONSTRAINT TRIGGER hold AFTER INSERT ON sleeps INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION hold();
+SQL
+)")
+                        .arg(m_folder.filePath("hold")));
     }
 
 private Q_SLOTS:
@@ -112,6 +141,7 @@ private Q_SLOTS:
                 ++transcripts;
             } else if (block.text.startsWith("sudo apt install ")) {
                 setUpDebian(block.text);
+                replaceSleep();
             } else if (block.language == u"sh" && !block.text.startsWith("micromamba ")) {
                 runCommands(block.text);
             }
@@ -120,6 +150,9 @@ private Q_SLOTS:
         QCOMPARE(transcripts, 5);
         compareTranscript("$ psql -XAtc 'SHOW server_encoding'\nSQL_ASCII\n");  // Because LANG is unset.
         compareTranscript("$ psql -XAtc 'SELECT count(*) FROM requests'\n4\n"); // The purge kept the recent keys.
+        // A real job of this length outlasts the client's timeout and a 409, but not the server's limit.
+        compareTranscript("$ psql -XAtc 'SELECT count(*), min(seconds), max(seconds) FROM sleeps'\n4|4|4\n");
+        QVERIFY(bytesOfFile(m_folder.filePath("server.py")).contains("statement_timeout = '5s'"));
         runCommands("stop\n");
         m_shell.write("exit\n");
         QVERIFY2(waitFor(m_out, "Dropping cluster"), qPrintable(m_out + m_err));
