@@ -514,8 +514,8 @@ private Q_SLOTS:
         const int record = statementLine("INTO requests"), job = statementLine("INTO jobs");
         QCOMPARE(title(), QString("A crash before line %1 creates a duplicate job.").arg(record));
         QVERIFY2(detail().contains(QString("Line %1 had already committed").arg(job)), qPrintable(detail()));
-        const LineMark kill{record, LineMark::Kind::Current, QString("✕ killed before line %1").arg(record), false, true};
-        QTRY_COMPARE(editor().marks(), (QList<LineMark>{{job, LineMark::Kind::Fault, "✕ the cause"}, kill}));
+        const LineMark kill{record, LineMark::Kind::Current, QString("killed before line %1").arg(record), false, true};
+        QTRY_COMPARE(editor().marks(), (QList<LineMark>{{job, LineMark::Kind::Fault, "✕ this line causes the failure"}, kill}));
         QCOMPARE(find<QPushButton>("stage2")->text(), "✓ 2 Conflict");
         QCOMPARE(rowCounts(), "2 1");
         QCOMPARE(trace().rows().value(trace().rowWith("killed")).line, record);
@@ -609,7 +609,8 @@ private Q_SLOTS:
         QVERIFY2(detail().contains("rolls back the last commit") && detail().contains("misspells"), qPrintable(detail()));
         QTRY_VERIFY(find<QSlider>("playbackPosition")->isVisible());
         QCOMPARE(rowCounts(), "0 0");
-        QCOMPARE(editor().marks().value(0), (LineMark{statementLine("syncronous"), LineMark::Kind::Fault, "✕ the cause"}));
+        QCOMPARE(editor().marks().value(0),
+                 (LineMark{statementLine("syncronous"), LineMark::Kind::Fault, "✕ this line causes the failure"}));
         QCOMPARE(std::ranges::count(editor().marks(), LineMark::Kind::Fault, &LineMark::kind), 1);
         keepPicture("power-full");
         testCode(codeAfterHints(5));

@@ -133,9 +133,13 @@ QList<LineMark> withCauseMark(QList<LineMark> marks, int line)
     });
     const LineMark cause = own != marks.end()
                                ? marks.takeAt(own - marks.begin())
-                               : LineMark{line, LineMark::Kind::Fault, QStringLiteral("✕ ") + PlaybackMarkText::tr("the cause")};
-    for (LineMark &mark : marks)
+                               : LineMark{line, LineMark::Kind::Fault,
+                                          QStringLiteral("✕ ") + PlaybackMarkText::tr("this line causes the failure")};
+    for (LineMark &mark : marks) { // Only the cause looks like a mistake.
         mark.kind = mark.kind == LineMark::Kind::Fault ? LineMark::Kind::Current : mark.kind;
+        if (mark.label.startsWith(u"✕ "))
+            mark.label.remove(0, 2);
+    }
     marks.prepend(cause);
     return marks;
 }
