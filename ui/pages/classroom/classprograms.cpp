@@ -142,6 +142,12 @@ void ClassProgramsView::confirmGrading(const GradingSettings &settings, const QL
     auto *question = new QMessageBox(QMessageBox::Warning, tr("Run the students’ programs?"), gradingWarning(),
                                      QMessageBox::NoButton, this);
     question->setAttribute(Qt::WA_DeleteOnClose);
+    const auto replaced = std::ranges::count_if(
+        rows, [this](qsizetype row) { return m_session.grades().rows.at(row).result.has_value(); });
+    if (replaced > 0)
+        question->setInformativeText(tr("Test results that will be replaced: %1. Their scores may change, but the scores and "
+                                        "comments that you entered are kept.")
+                                         .arg(replaced));
     QPushButton *run = question->addButton(tr("Run and grade"), QMessageBox::AcceptRole);
     run->setObjectName(QStringLiteral("confirmGrading"));
     question->setDefaultButton(question->addButton(tr("Cancel"), QMessageBox::RejectRole));

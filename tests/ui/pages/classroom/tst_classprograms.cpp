@@ -133,6 +133,7 @@ private Q_SLOTS:
         QCOMPARE(score(), 5.0);
         QVERIFY(!find<QPushButton>("testEveryoneAgain")->isHidden());
         find<QPushButton>("testEveryoneAgain")->click();
+        QVERIFY(find<QMessageBox>()->informativeText().startsWith("Test results that will be replaced: 1."));
         click("confirmGrading");
         QTRY_COMPARE(score(), 0.0);
         waitForGrades();
