@@ -93,14 +93,9 @@ QList<CommitGroup> Design::relayGroups() const
     return groupsOf(relay);
 }
 
-QString stepLabel(const Design &design, Step step)
-{
-    return step == Step::Reply && design.isQueue() ? QStringLiteral("ack") : stepLabel(step);
-}
-
 QString stepLine(const Design &design, Step step)
 {
-    return stepLabel(design, step).replace(u'\n', u' ');
+    return step == Step::Reply && design.isQueue() ? QStringLiteral("ack") : stepLine(step);
 }
 
 QString stepName(const Design &design, int at)

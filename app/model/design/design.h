@@ -133,7 +133,6 @@ struct DesignGroup
 QList<DesignGroup> designGroups();
 
 /// As in step.h, in the design's own terms: a queue's reply is an ack.
-QString stepLabel(const Design &design, Step step);
 QString stepLine(const Design &design, Step step);
 QString stepName(const Design &design, int at);
 

@@ -62,9 +62,7 @@ const QList<Step> &stepsToBuildFrom();
 /// The name in the worker protocol, in files and on the command line: "begin-immediate".
 QString stepId(Step step);
 std::optional<Step> stepFromId(QStringView id);
-/// The label in the step diagram, on one or two lines. SQL is not translated.
-QString stepLabel(Step step);
-/// The label on one line.
+/// The label in a list of steps. SQL is not translated.
 QString stepLine(Step step);
 /// The label of steps[at], numbered if the step occurs more than once. Empty if at is out of range.
 QString stepName(const QList<Step> &steps, int at);

@@ -23,7 +23,7 @@ private Q_SLOTS:
     {
         for (const Step step : allSteps()) {
             QVERIFY(stepFromId(stepId(step)) == step);
-            QVERIFY(!stepLabel(step).isEmpty() && !stepDescription(step).isEmpty());
+            QVERIFY(!stepLine(step).isEmpty() && !stepDescription(step).isEmpty());
             QCOMPARE(stepsToBuildFrom().contains(step), !isRelayStep(step));
             QVERIFY(!usesFile(step) || !callsService(step));
         }
