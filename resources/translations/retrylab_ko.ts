@@ -2552,10 +2552,8 @@
         <translation>메시지가 다시 선택되지 않도록 전달 프로세스가 발송 완료로 표시합니다.</translation>
     </message>
     <message>
-        <source>look up
-in memory</source>
-        <translation>메모리
-확인</translation>
+        <source>look up in memory</source>
+        <translation>메모리 확인</translation>
     </message>
     <message>
         <source>reply</source>
@@ -2602,10 +2600,8 @@ in memory</source>
         <translation>단일 COMMIT, BEGIN DEFERRED</translation>
     </message>
     <message>
-        <source>reserve
-key</source>
-        <translation>키
-예약</translation>
+        <source>reserve key</source>
+        <translation>키 예약</translation>
     </message>
     <message>
         <source>A lease needs a step that reserves the key.</source>
@@ -2620,28 +2616,20 @@ key</source>
         <translation>임대 기간이 있는 ‘처리 중’ 키</translation>
     </message>
     <message>
-        <source>check
-age</source>
-        <translation>경과 시간
-확인</translation>
+        <source>check age</source>
+        <translation>경과 시간 확인</translation>
     </message>
     <message>
-        <source>charge
-no key</source>
-        <translation>키 없는
-결제</translation>
+        <source>charge no key</source>
+        <translation>키 없는 결제</translation>
     </message>
     <message>
-        <source>charge
-with key</source>
-        <translation>키 있는
-결제</translation>
+        <source>charge with key</source>
+        <translation>키 있는 결제</translation>
     </message>
     <message>
-        <source>send
-message</source>
-        <translation>메시지
-발송</translation>
+        <source>send message</source>
+        <translation>메시지 발송</translation>
     </message>
     <message>
         <source>A design needs a title.</source>
@@ -2706,22 +2694,16 @@ message</source>
         <translation>결제</translation>
     </message>
     <message>
-        <source>INSERT jobs
-with key</source>
-        <translation>키와 함께
-INSERT jobs</translation>
+        <source>INSERT jobs with key</source>
+        <translation>키와 함께 INSERT jobs</translation>
     </message>
     <message>
-        <source>check
-version</source>
-        <translation>버전
-확인</translation>
+        <source>check version</source>
+        <translation>버전 확인</translation>
     </message>
     <message>
-        <source>look up
-in cache</source>
-        <translation>캐시
-확인</translation>
+        <source>look up in cache</source>
+        <translation>캐시 확인</translation>
     </message>
     <message>
         <source>key stored on the job</source>
@@ -2920,22 +2902,16 @@ in cache</source>
         <translation>연산 자체가 멱등합니다.</translation>
     </message>
     <message>
-        <source>store
-in memory</source>
-        <translation>메모리에
-저장</translation>
+        <source>store in memory</source>
+        <translation>메모리에 저장</translation>
     </message>
     <message>
-        <source>store
-in cache</source>
-        <translation>캐시에
-저장</translation>
+        <source>store in cache</source>
+        <translation>캐시에 저장</translation>
     </message>
     <message>
-        <source>send
-email</source>
-        <translation>메일
-발송</translation>
+        <source>send email</source>
+        <translation>메일 발송</translation>
     </message>
     <message>
         <source>An outbox and a relay must be used together.</source>
@@ -3707,6 +3683,21 @@ email</source>
     <message>
         <source>the program was interrupted</source>
         <translation>프로그램이 중단되었습니다</translation>
+    </message>
+</context>
+<context>
+    <name>GivenFile</name>
+    <message>
+        <source>%1 is a design. To open it, click “Open…” on the Designs page.</source>
+        <translation>설계 파일입니다. 설계 페이지에서 “열기…”를 눌러 여세요: %1</translation>
+    </message>
+    <message>
+        <source>%1 is a hand-in. To see its results, open its folder with Course › Class results.</source>
+        <translation>제출 파일입니다. 결과를 보려면 학습 과정 › 학급 결과에서 이 파일이 든 폴더를 여세요: %1</translation>
+    </message>
+    <message>
+        <source>%1 is not a lab file, lecture, saved run or class download. It was not changed.</source>
+        <translation>실험 파일, 강의, 실행 기록, 학급 제출물이 아닙니다. 파일은 바꾸지 않았습니다: %1</translation>
     </message>
 </context>
 <context>
@@ -6563,10 +6554,6 @@ email</source>
         <translation>강제 종료된 프로세스는 새것으로 교체됩니다.</translation>
     </message>
     <message>
-        <source>Each fault is a decision, and so is interrupting a worker. The fewest decisions earn a star.</source>
-        <translation>장애를 주입하거나 worker의 진행을 끊을 때마다 개입 횟수가 늘어납니다. 최소 횟수로 풀면 별을 받습니다.</translation>
-    </message>
-    <message>
         <source>Last move: %1.</source>
         <translation>마지막 조작 — %1.</translation>
     </message>
@@ -6609,6 +6596,26 @@ email</source>
     <message>
         <source>%1: %2 (goal: %3)</source>
         <translation>%1: %2 (목표: %3)</translation>
+    </message>
+    <message>
+        <source>Any solution passes. Injecting a fault or interrupting a worker counts as a decision. Other moves are free.</source>
+        <translation>어떻게 풀어도 통과합니다. 장애를 주입하거나 worker의 진행을 끊는 조작만 개입으로 셉니다.</translation>
+    </message>
+    <message>
+        <source>(★ for at most %1)</source>
+        <translation>(%1번 이하면 ★)</translation>
+    </message>
+    <message>
+        <source>For the star, restart and reach the goal with fewer decisions: %1 instead of %2.</source>
+        <translation>%2번 개입했습니다. 처음부터 다시 해서 %1번 만에 풀면 별을 받습니다.</translation>
+    </message>
+    <message>
+        <source>That counted as a decision.</source>
+        <translation>개입 횟수가 하나 늘었습니다.</translation>
+    </message>
+    <message>
+        <source>Counts as a decision</source>
+        <translation>개입 횟수에 포함됩니다</translation>
     </message>
 </context>
 <context>
@@ -6962,8 +6969,8 @@ email</source>
         <translation>이 커밋 뒤에도 메일을 조회함</translation>
     </message>
     <message>
-        <source>the cause</source>
-        <translation>원인</translation>
+        <source>this line causes the failure</source>
+        <translation>이 줄이 실패의 원인</translation>
     </message>
 </context>
 <context>
@@ -8179,10 +8186,6 @@ email</source>
     <message>
         <source>This check accepts SQLite’s default, synchronous=FULL. In DELETE mode, however, only synchronous=EXTRA protects the last commit: with FULL, a power cut just after it can still roll it back.</source>
         <translation>이 검사는 SQLite의 기본값인 synchronous=FULL을 인정합니다. 다만 DELETE 모드에서 마지막 커밋까지 보호하는 것은 synchronous=EXTRA뿐입니다. FULL에서는 커밋 직후에 전원이 끊기면 그 커밋이 롤백될 수 있습니다.</translation>
-    </message>
-    <message>
-        <source>Other outcomes of this check: %1.</source>
-        <translation>이 검사에서 나온 다른 결과: %1.</translation>
     </message>
     <message>
         <source>It was traced with seccomp instead, which works only on Linux and shows no source lines.</source>
@@ -14392,6 +14395,10 @@ email</source>
         <source>Test everyone again…</source>
         <translation>모두 다시 테스트…</translation>
     </message>
+    <message>
+        <source>Test results that will be replaced: %1. Their scores may change, but the scores and comments that you entered are kept.</source>
+        <translation>테스트 결과 %1건이 새 결과로 바뀌므로 점수가 달라질 수 있습니다. 직접 입력한 점수와 의견은 유지됩니다.</translation>
+    </message>
 </context>
 <context>
     <name>retrylab::ClassQuestionList</name>
@@ -17718,10 +17725,6 @@ any level</source>
         <translation>목표: %1</translation>
     </message>
     <message>
-        <source>Limits</source>
-        <translation>제약 조건</translation>
-    </message>
-    <message>
         <source>Steps</source>
         <translation>단계</translation>
     </message>
@@ -17747,6 +17750,10 @@ any level</source>
     <message>
         <source>Tables</source>
         <translation>테이블</translation>
+    </message>
+    <message>
+        <source>Limits:</source>
+        <translation>제약 조건:</translation>
     </message>
 </context>
 <context>
@@ -18212,10 +18219,6 @@ any level</source>
         <translation>원래대로</translation>
     </message>
     <message>
-        <source>Moves: %1 (bonus for %2)</source>
-        <translation>조작 횟수: %1번 (%2번이면 보너스)</translation>
-    </message>
-    <message>
         <source>Moves: %1</source>
         <translation>조작 횟수: %1번</translation>
     </message>
@@ -18238,6 +18241,10 @@ any level</source>
     <message>
         <source>The requests table has no primary key, and you cannot add one.</source>
         <translation>requests 테이블에는 기본 키가 없으며, 추가할 수도 없습니다.</translation>
+    </message>
+    <message>
+        <source>Moves: %1 (★ for at most %2)</source>
+        <translation>조작 횟수: %1번 (%2번 이하면 ★)</translation>
     </message>
 </context>
 <context>
