@@ -2,6 +2,7 @@
 
 #include "export/lecture/slide.h"
 #include "pages/lecture/presenting/slidebody.h"
+#include "widgets/linebreaks.h"
 
 #include <QFontMetricsF>
 #include <QPainter>
@@ -11,7 +12,7 @@ namespace retrylab {
 void PageColumn::addText(const QString &whole, const TextStyle &style)
 {
     constexpr int smallest = 8;
-    QString text = shortenedForSlide(whole).trimmed();
+    QString text = withNoBreakSpaces(shortenedForSlide(whole).trimmed());
     if (text.count(u'\n') > 2 * style.maxLines)
         text.replace(u'\n', u' ');
     QFont font = m_look.font;

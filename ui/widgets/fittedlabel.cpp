@@ -1,6 +1,10 @@
 #include "widgets/fittedlabel.h"
 
+#include "widgets/linebreaks.h"
+
 #include <QFontMetrics>
+#include <QPainter>
+#include <QStyle>
 #include <QtMath>
 
 #include <algorithm>
@@ -32,6 +36,17 @@ void FittedLabel::setText(const QString &text)
     fit();
 }
 
+/// text() keeps its ordinary spaces.
+void FittedLabel::paintEvent(QPaintEvent *event)
+{
+    const QString shown = withNoBreakSpaces(text());
+    if (shown == text())
+        return QLabel::paintEvent(event);
+    QPainter painter(this);
+    const int flags = int(alignment()) | (wordWrap() ? Qt::TextWordWrap : 0);
+    style()->drawItemText(&painter, contentsRect(), flags, palette(), isEnabled(), shown, foregroundRole());
+}
+
 void FittedLabel::resizeEvent(QResizeEvent *event)
 {
     QLabel::resizeEvent(event);
@@ -52,11 +67,12 @@ void FittedLabel::fit()
     if (!isVisible()) // It has no size yet.
         return;
     const int most = std::max(m_maxPixels, m_minPixels);
+    const QString shown = withNoBreakSpaces(text());
     QFont candidate = font();
     candidate.setPixelSize(most);
     const auto fits = [&](qreal scale) {
         const QRect place(0, 0, qCeil(room.width() * scale), 100'000);
-        const QRect needed = QFontMetrics(candidate).boundingRect(place, Qt::TextWordWrap, text());
+        const QRect needed = QFontMetrics(candidate).boundingRect(place, Qt::TextWordWrap, shown);
         return needed.width() <= place.width() && needed.height() <= qCeil(room.height() * scale);
     };
     int pixels = most;

@@ -24,6 +24,7 @@ public:
     QSize minimumSizeHint() const override { return {0, 0}; }
 
 protected:
+    void paintEvent(QPaintEvent *event) override;
     void resizeEvent(QResizeEvent *event) override;
     void showEvent(QShowEvent *event) override;
 

@@ -1,6 +1,7 @@
 #include "pages/lecture/presenting/slidebody.h"
 
 #include "export/lecture/slide.h"
+#include "widgets/linebreaks.h"
 
 #include <QFontMetricsF>
 #include <QPainter>
@@ -14,7 +15,7 @@ namespace retrylab {
 SlideBody::SlideBody(const QString &text, const QFont &font, QSizeF room, Qt::Alignment alignment) : m_font(font)
 {
     constexpr int smallest = 10;
-    const QStringList paragraphs = withBullets(shortenedForSlide(text)).split(u'\n', Qt::SkipEmptyParts);
+    const QStringList paragraphs = withNoBreakSpaces(withBullets(shortenedForSlide(text))).split(u'\n', Qt::SkipEmptyParts);
     layOut(paragraphs, room.width(), alignment);
     while (m_height > room.height() && m_font.pixelSize() > smallest) {
         m_font.setPixelSize(std::max(smallest, m_font.pixelSize() * 15 / 16));
