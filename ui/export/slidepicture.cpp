@@ -80,10 +80,10 @@ void SlidePicture::addEvidence(const SavedRun &run, const Slide &slide, const Mo
         std::shared_ptr<RowBlock> block;
         for (const int maxRows : {8, 6, 4}) { // As many as fit.
             std::vector<std::unique_ptr<FigureBlock>> tables;
+            const RunTableOptions shown{maxRows, request, momentName, !isNarrow() && !isBesideTrace, true};
             for (const ShownTable::Which which :
                  ShownTable::askedAbout(slide.prediction ? slide.prediction->of : Counted::Jobs, moment))
-                tables.push_back(
-                    makeRunTableBlock(m_look, which, moment, {maxRows, request, momentName, !isNarrow() && !isBesideTrace}));
+                tables.push_back(makeRunTableBlock(m_look, which, moment, shown));
             block = std::make_shared<RowBlock>(m_look, std::move(tables));
             if (isBesideTrace)
                 m_free.setLeft(whole.right() - std::clamp(block->preferredWidth() * kSlideLabelScale,

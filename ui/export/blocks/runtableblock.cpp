@@ -26,7 +26,10 @@ std::unique_ptr<FigureBlock> makeRunTableBlock(const FigureLook &look, ShownTabl
     const QList<int> rows = chooseRows(model, moment, options.maxRows, options.request);
     const QString title = options.momentName.isEmpty() ? view->objectName()
                                                        : QStringLiteral("%1 (%2)").arg(view->objectName(), options.momentName);
-    return std::make_unique<TableBlock>(look, std::move(panel), view, title, rows);
+    auto block = std::make_unique<TableBlock>(look, std::move(panel), view, title, rows);
+    if (options.isOnSlide)
+        block->separateColumns();
+    return block;
 }
 
 } // namespace retrylab

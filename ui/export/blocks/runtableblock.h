@@ -11,6 +11,7 @@ struct RunTableOptions
     int request = -1;             ///< See chooseRows().
     QString momentName = {};      ///< Shown after the name of the table.
     bool showsAnnotations = true; ///< The columns in parentheses, which the SQL table does not have.
+    bool isOnSlide = false;
 };
 
 /// One of a run's tables at a moment.

@@ -79,16 +79,23 @@ void TableBlock::setEmptyText(const QString &text)
         m_wanted = std::max(m_wanted, QFontMetricsF(m_look.font).horizontalAdvance(text) + 2 * kPadding);
 }
 
+void TableBlock::separateColumns()
+{
+    for (int &width : m_natural)
+        width += kPadding;
+    m_wanted = std::max(m_wanted, qreal(m_rowTitles + std::accumulate(m_natural.begin(), m_natural.end(), 0)));
+}
+
 void TableBlock::setMinTextScale(qreal)
 {
     if (!m_mayWrap)
         return;
-    const auto widestWord = [](QString text, const QFont &font) { return QFontMetrics(font).size(0, text.replace(u' ', u'\n')).width(); };
+    const auto widestWord = [this](QString text) { return QFontMetrics(m_look.font).size(0, text.replace(u' ', u'\n')).width(); };
     for (int column = 0; column < columnCount(); ++column) {
-        int widest = widestWord(columnTitle(column), m_look.font);
+        int widest = widestWord(columnTitle(column));
         for (int row = 0; row < rowCount(); ++row)
-            widest = std::max(widest, widestWord(cell(row, column).data().toString(), m_bold));
-        m_least[column] = std::min(m_natural[column], widest + 2 * kPadding);
+            widest = std::max(widest, widestWord(cell(row, column).data().toString()));
+        m_least[column] = std::min(m_natural[column], widest + kPadding + 1);
     }
     m_wanted = m_rowTitles + std::accumulate(m_least.begin(), m_least.end(), 0);
 }

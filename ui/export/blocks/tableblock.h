@@ -24,8 +24,10 @@ public:
     ~TableBlock() override;
     /// Replaces "no rows".
     void setEmptyText(const QString &text);
-    /// In a narrow figure, its columns may be as narrow as their longest words. The view's delegate must wrap text.
+    /// In a narrow figure, its columns may be as narrow as their longest words. The view's delegate must wrap text, and not use bold.
     void allowWrapping() { m_mayWrap = true; }
+    /// Widens the gaps between the columns, for reading from a distance.
+    void separateColumns();
     void setMinTextScale(qreal scale) override;
     qreal heightFor(qreal width) override;
     qreal wantedWidth() const override { return m_wanted; }

@@ -80,7 +80,10 @@ void RunTables::showMoment(const Moment &moment)
     for (const ShownTable::Which which : ShownTable::askedAbout(m_slideQuestion.value_or(Counted::Jobs), moment))
         m_used.emplace_back(&table(which))->show(moment);
     m_requestCount = moment.experiment().design.steps.isEmpty() ? 0 : moment.experiment().plannedRequests();
-    markUnused(m_requestCount > 0 ? moment.experiment() : m_next);
+    const Experiment &experiment = moment.experiment();
+    m_clientsHaveOwnScopes = experiment.clients > 1 && !experiment.sendsOrders() &&
+                             experiment.requestOf(0).scope != experiment.requestOf(1).scope;
+    markUnused(m_requestCount > 0 ? experiment : m_next);
 }
 
 void RunTables::showData(const QList<TableData> &tables)
@@ -194,7 +197,7 @@ void RunTables::arrange()
 {
     const bool isNarrow = m_isCompact && width() < kWidthForAllColumns * 2 * fontMetrics().height();
     if (TablePanel *records = m_panels.value(int(ShownTable::Which::Requests)))
-        records->setOmitted(isNarrow && !m_scopesVary, isNarrow && !m_payloadsVary);
+        records->setOmitted(isNarrow && !m_scopesVary && !m_clientsHaveOwnScopes, isNarrow && !m_payloadsVary);
     QList<int> inputs{width(), height()};
     int widest = 0;
     for (TablePanel *panel : std::as_const(m_panels)) {

@@ -73,7 +73,8 @@ private:
     Experiment m_next;
     int m_requestCount = 0;
     bool m_scopesVary = false, m_payloadsVary = false;
-    QList<int> m_arranged; ///< Everything that the last arrangement depended on.
+    bool m_clientsHaveOwnScopes = false; ///< Also known for a run that is too large to be expected.
+    QList<int> m_arranged;               ///< Everything that the last arrangement depended on.
     QSize m_wanted{0, 0};
     int m_minHeight = 0;
 };

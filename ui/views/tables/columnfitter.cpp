@@ -13,6 +13,7 @@ namespace {
 constexpr int kMeasuredRows = 30; ///< The newest ones. Measuring thousands would take longer than a frame.
 constexpr int kLargeTable = 1000; ///< From this many rows, only the newest is measured, and only if its text is longer.
 constexpr int kCellPadding = 10;
+constexpr int kLargeTextPixels = 18;
 
 /// New rows are bold.
 int boldWidth(QFont font, const QString &text)
@@ -159,9 +160,9 @@ void ColumnFitter::apply()
     while (limit > 0 && totalWith(limit) > room)
         --limit;
     // In a presentation's large text, the usual padding would run the columns together.
-    const int gap = m_expectedTexts.isEmpty()
-                        ? 0
-                        : std::clamp((room - totalWith(limit)) / (last + 1), 0, m_view.fontMetrics().height() / 2);
+    const bool isLarge = !m_expectedTexts.isEmpty() || m_view.fontInfo().pixelSize() >= kLargeTextPixels;
+    const int shownColumns = std::max(1, int(wanted.size() - wanted.count(0)));
+    const int gap = isLarge ? std::clamp((room - totalWith(limit)) / shownColumns, 0, m_view.fontMetrics().height()) : 0;
     for (int column = 0; column <= last; ++column) {
         if (wanted[column] > 0)
             m_view.setColumnWidth(column, widthWith(column, limit) + gap);
