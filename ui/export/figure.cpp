@@ -68,6 +68,11 @@ bool hasPageBreaks(const PlacedBlocks &blocks)
     return std::ranges::any_of(blocks, [](const PlacedBlock &one) { return !one.block->pageBreaks().isEmpty(); });
 }
 
+bool isInColumn(const FigureOptions &options)
+{
+    return !options.isSlide && options.widthMm <= figurePresetWidthMm(FigurePreset::Column);
+}
+
 qreal halfPageHeight(qreal width)
 {
     return FigureOptions::halfPageMm * std::max(kPixelsPerMm, width / FigureOptions().widthMm);
@@ -207,11 +212,11 @@ Figure::Figure(const FigureContent &content, const FigureOptions &options)
     if (parts.contains(FigurePart::Grid))
         add(makeLevelGridBlock(m_look, *content.grid));
     if (parts.contains(FigurePart::Commit))
-        addCommit(content.commit);
+        addCommit(content.commit, options.isSlide);
     if (parts.contains(FigurePart::Levels))
         addLevels(content.levels, options.masked);
     if (parts.contains(FigurePart::Guarantees))
-        addGuarantees(*content.guarantees);
+        addGuarantees(*content.guarantees, options.isSlide || isInColumn(options));
     if (!m_caption.isEmpty())
         add(std::make_unique<TextBlock>(m_look, m_caption, TextBlock::Rank::Caption));
     layOut(options, showsRun || parts.contains(FigurePart::Commit));
@@ -270,7 +275,7 @@ bool Figure::shrinkTo(qreal height, qreal narrowest, qreal widest, FigureDensity
 void Figure::layOut(const FigureOptions &options, bool showsRun)
 {
     const double width = options.widthMm * kPixelsPerMm;
-    const bool isColumn = !options.isSlide && options.widthMm <= figurePresetWidthMm(FigurePreset::Column);
+    const bool isColumn = isInColumn(options);
     const bool isWholeSlide = options.isSlide && options.slideAspect == FigureOptions().slideAspect;
     m_size.setWidth(width);
     m_margin = m_look.em() * (isWholeSlide ? 1.2 : 0.4);
@@ -406,9 +411,9 @@ void Figure::addSteps(const Experiment &before, const Experiment &after)
     add(std::make_unique<RowBlock>(m_look, std::move(lists)));
 }
 
-void Figure::addCommit(const ShownCommit &commit)
+void Figure::addCommit(const ShownCommit &commit, bool isOnSlide)
 {
-    add(makeCommitBlock(m_look, commit));
+    add(makeCommitBlock(m_look, commit, isOnSlide));
     if (commit.outcomes == ShownCommit::Outcomes::OfEveryCut) {
         add(std::make_unique<TextBlock>(m_look, FigureText::tr("Each circle is a point at which the power can fail, with its worst outcome on the right."),
                                         TextBlock::Rank::Caption));
@@ -515,7 +520,7 @@ void Figure::addLevels(QList<SettingResult> cells, bool isMasked)
     add(makeSettingsGridBlock(m_look, cells));
 }
 
-void Figure::addGuarantees(const GuaranteeTable &table)
+void Figure::addGuarantees(const GuaranteeTable &table, bool isCompact)
 {
     QList<int> everyRow;
     for (const DesignGuarantees &row : table.rows) {
@@ -524,6 +529,8 @@ void Figure::addGuarantees(const GuaranteeTable &table)
     }
     auto owner = std::make_unique<GuaranteeView>(false);
     m_look.dress(*owner);
+    if (isCompact)
+        owner->allowCompact();
     owner->setTable(table);
     const GuaranteeView *view = owner.get();
     auto block = std::make_unique<TableBlock>(m_look, std::move(owner), view, QString(), everyRow);

@@ -81,7 +81,7 @@ private:
     void addRun(const FigureContent &content, const QList<FigurePart> &parts, const FigureOptions &options);
     void addTwoRuns(const FigureContent &content, const QList<FigurePart> &parts, bool isMasked);
     void addSteps(const Experiment &before, const Experiment &after);
-    void addCommit(const ShownCommit &commit);
+    void addCommit(const ShownCommit &commit, bool isOnSlide);
     void addVerdict(const Moment &moment, int request);
     void addWhy(const Recording &run, const Moment &moment, int request);
     std::unique_ptr<FigureBlock> tablesBlock(const Moment &moment, RunTableOptions options) const;
@@ -89,7 +89,7 @@ private:
     void addEndings(const QList<ScheduleClass> &endings);
     void addMatrix(const FigureContent &content);
     void addLevels(QList<SettingResult> cells, bool isMasked);
-    void addGuarantees(const GuaranteeTable &table);
+    void addGuarantees(const GuaranteeTable &table, bool isCompact);
 
     FigureLook m_look;
     QString m_title, m_caption, m_place;

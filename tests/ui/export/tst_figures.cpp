@@ -13,6 +13,7 @@
 #include "trace/runtracebuilder.h"
 #include "ui/export/pairwords.h"
 #include "views/tables/rowsmodel.h"
+#include "ui/export/printedfigure.h"
 
 #include <QApplication>
 #include <QPainter>
@@ -345,6 +346,12 @@ private Q_SLOTS:
     void hiddenColumnsAreLeftOut()
     {
         QCOMPARE(wordsOf(Figure(m_contents["effect alone"], options())).count("rid"), 1); // These jobs have no key.
+    }
+
+    void theLevelGridHasSevenPointsInAColumn()
+    {
+        const Figure figure(m_contents["level grid"], options(Scheme::Print, figurePresetWidthMm(FigurePreset::Column)));
+        QCOMPARE_GE(PrintedFigure(figure).smallestPoints, 7.0);
     }
 
     void presetsHoldEveryWord()

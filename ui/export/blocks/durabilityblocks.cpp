@@ -7,6 +7,7 @@
 #include "views/durability/levelgridview.h"
 #include "views/durability/settingsgrid.h"
 #include "widgets/printing.h"
+#include "views/durability/pagetilesview.h"
 
 #include <algorithm>
 
@@ -48,14 +49,16 @@ std::unique_ptr<FigureBlock> makeLevelGridBlock(const FigureLook &look, const Le
     view->setGrid(grid);
     setBeingPrinted(*view, true);
     const auto height = [view = view.get()] { return view->fullHeight(view->width()); };
-    return std::make_unique<PanelBlock>(look, std::move(view), height, look.em() * (8.5 + 4.4 * qreal(grid.rows.size())));
+    return std::make_unique<PanelBlock>(look, std::move(view), height, look.em() * (7.2 + 4.2 * qreal(grid.rows.size())));
 }
 
-std::unique_ptr<FigureBlock> makeCommitBlock(const FigureLook &look, const ShownCommit &commit)
+std::unique_ptr<FigureBlock> makeCommitBlock(const FigureLook &look, const ShownCommit &commit, bool isOnSlide)
 {
     auto picture = std::make_unique<CommitPicture>();
     look.dress(*picture);
     setBeingPrinted(*picture, commit.outcomes == ShownCommit::Outcomes::OfEveryCut);
+    if (isOnSlide)
+        picture->viewer().tiles()->allowSmallerLabels();
     picture->viewer().show(commit);
     const qreal width = picture->minimumSizeHint().width();
     return std::make_unique<PanelBlock>(look, std::move(picture), nullptr, width);

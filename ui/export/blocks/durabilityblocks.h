@@ -13,7 +13,7 @@ std::unique_ptr<FigureBlock> makeLayersBlock(const FigureLook &look, const Stora
 std::unique_ptr<FigureBlock> makeLayersBlock(const FigureLook &look, const Recording &run, qsizetype position,
                                              bool listsOutcomes);
 std::unique_ptr<FigureBlock> makeLevelGridBlock(const FigureLook &look, const LevelGrid &grid);
-std::unique_ptr<FigureBlock> makeCommitBlock(const FigureLook &look, const ShownCommit &commit);
+std::unique_ptr<FigureBlock> makeCommitBlock(const FigureLook &look, const ShownCommit &commit, bool isOnSlide = false);
 std::unique_ptr<FigureBlock> makeSettingsGridBlock(const FigureLook &look, const QList<SettingResult> &results);
 
 } // namespace retrylab

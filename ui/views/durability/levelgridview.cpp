@@ -78,7 +78,7 @@ LevelGridView::Margins LevelGridView::marginsAt(qreal width) const
     margins.left = metrics.horizontalAdvance(tr("fsyncs per commit"));
     for (qsizetype column = 0; column < m_grid.columns.size(); ++column)
         margins.left = std::max(margins.left, metrics.horizontalAdvance(m_grid.columnLabel(column)));
-    margins.left = std::min(margins.left + em * 0.5, width * 0.3);
+    margins.left = std::min(margins.left + em * 0.5, width * 0.27);
     const qreal cellWidth = (width - margins.left) / qreal(std::max<qsizetype>(1, m_grid.rows.size()));
     margins.titles = std::max(em * 2.4, heightOf(tr("power cut\n%1").arg(synchronousWord(Synchronous::Normal)), cellWidth));
     margins.top = margins.titles + heightOf(tr("fsyncs per commit"), margins.left) + em * 0.2;

@@ -61,7 +61,7 @@ void PageTilesView::showScene()
 
 qreal PageTilesView::leastTileWidth() const
 {
-    return fontMetrics().horizontalAdvance(u"requests"_s) + fontMetrics().height() * (0.3 + kTileGap);
+    return fontMetrics().horizontalAdvance(u"requests"_s) * m_leastLabelScale + fontMetrics().height() * (0.3 + kTileGap);
 }
 
 int PageTilesView::wideWidth() const
@@ -203,10 +203,16 @@ void PageTilesView::paintTile(QPainter &painter, const CommitScene::Tile &tile, 
     const qreal em = fontMetrics().height();
     const QRectF name(box.left(), box.center().y() - em, box.width(), em);
     painter.setPen(inks.text);
-    painter.setFont(font());
-    painter.drawText(name, Qt::AlignCenter | Qt::TextDontClip, tile.name);
-    painter.setFont(inBold(font()));
-    painter.drawText(name.translated(0, em), Qt::AlignCenter | Qt::TextDontClip, tile.word);
+    const auto paintLabel = [&](QFont own, const QRectF &line, const QString &text) {
+        const qreal scale = std::max(m_leastLabelScale,
+                                     (box.width() - em / 4) / (QFontMetricsF(own).horizontalAdvance(text) + 1));
+        if (scale < 1)
+            own.setPixelSize(qRound(fontInfo().pixelSize() * scale));
+        painter.setFont(own);
+        painter.drawText(line, Qt::AlignCenter | Qt::TextDontClip, text);
+    };
+    paintLabel(font(), name, tile.name);
+    paintLabel(inBold(font()), name.translated(0, em), tile.word);
 }
 
 void PageTilesView::changeEvent(QEvent *event)

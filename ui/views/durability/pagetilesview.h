@@ -18,6 +18,8 @@ public:
     void setCommit(const ShownCommit &shown);
     const ShownCommit &shown() const { return m_shown; }
     const CommitScene &scene() const { return m_scene; }
+    /// For a slide: the longest labels shrink to fit narrower tiles, so that all other text can be larger.
+    void allowSmallerLabels() { m_leastLabelScale = 0.8; }
     /// The least width at which the files stand side by side.
     int wideWidth() const;
     /// The tiles grow with the widget, up to this height.
@@ -41,6 +43,7 @@ private:
 
     ShownCommit m_shown;
     CommitScene m_scene;
+    qreal m_leastLabelScale = 1;
 };
 
 } // namespace retrylab

@@ -30,6 +30,7 @@ GuaranteePanel::GuaranteePanel(const QString &workerProgram, Fit fit, QWidget *p
     if (fit == Fit::Scale) {
         m_view->setFocusPolicy(Qt::TabFocus); // After a click, the arrow keys must still turn the pages.
         m_view->setFillsHeight(true);
+        m_view->allowCompact();
         column->setSizeConstraint(QLayout::SetNoConstraint);
         setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
     }
@@ -77,7 +78,7 @@ void GuaranteePanel::scaleText()
     QFont own = font();
     int pixels = std::max(smallest, height() / int(m_source.table().rows.size() + 8) * 3 / 4);
     for (;; pixels -= 1 + pixels / 30) {
-        own.setPixelSize(std::max(smallestLegend, pixels * 4 / 5));
+        own.setPixelSize(std::max(smallestLegend, pixels * 3 / 4));
         m_legend->setFont(own);
         own.setPixelSize(pixels);
         m_view->setFont(own);

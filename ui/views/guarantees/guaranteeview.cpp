@@ -68,7 +68,7 @@ public:
         painter->drawRoundedRect(option.rect.adjusted(1, 1, -1, -1), 4, 4);
         const int labelHeight = heightOf(content.label, content.font, option.rect.width());
         const int height = labelHeight + heightOf(content.cure, option.font, option.rect.width());
-        const QRect text = option.rect.adjusted(kPadding, (option.rect.height() - height) / 2, -kPadding, 0);
+        const QRect text = option.rect.adjusted(margin(), (option.rect.height() - height) / 2, -margin(), 0);
         painter->setPen(ink);
         painter->setFont(content.font);
         painter->drawText(text, Qt::TextWordWrap, content.label);
@@ -86,13 +86,17 @@ private:
         QFont font; ///< Of the label.
     };
 
+    bool isCompactFigure() const { return !m_isInteractive && m_model.isCompact(); }
+    /// Left and right of the text.
+    int margin() const { return isCompactFigure() ? 3 : kPadding; }
+
     Content contentOf(const QStyleOptionViewItem &option, const QModelIndex &index) const
     {
         const DesignGuarantees &row = m_model.table().rows[index.row()];
         if (const Guarantee *cell = m_model.guaranteeAt(index))
             return contentOf(option, *cell, m_model.table().settingsOf(row));
         Content content{index.data().toString(), {}, option.font};
-        content.font.setBold(!row.design.ownTitle.isEmpty());
+        content.font.setBold(!row.design.ownTitle.isEmpty() && !isCompactFigure());
         return content;
     }
 
@@ -112,15 +116,15 @@ private:
     QSize sizeOf(const Content &content, const QStyleOptionViewItem &option) const
     {
         const int forCure = m_isInteractive ? 0 : QFontMetrics(option.font).size(0, content.cure).width() / 2;
-        const int natural = std::max(QFontMetrics(content.font).size(0, content.label).width(), forCure) + 2 * kPadding + 1;
+        const int natural = std::max(QFontMetrics(content.font).size(0, content.label).width(), forCure) + 2 * margin() + 1;
         const int width = option.rect.width() > 0 ? option.rect.width() : natural;
         return {natural, heightOf(content.label, content.font, width) + heightOf(content.cure, option.font, width) +
                              (m_isInteractive ? kPadding : 2)};
     }
 
-    static int heightOf(const QString &text, const QFont &font, int width)
+    int heightOf(const QString &text, const QFont &font, int width) const
     {
-        const QRect room(0, 0, width - 2 * kPadding, 0);
+        const QRect room(0, 0, width - 2 * margin(), 0);
         return text.isEmpty() ? 0 : QFontMetrics(font).boundingRect(room, Qt::TextWordWrap, text).height();
     }
 
@@ -157,7 +161,7 @@ private:
 
 } // namespace
 
-GuaranteeView::GuaranteeView(bool isInteractive)
+GuaranteeView::GuaranteeView(bool isInteractive) : m_isInteractive(isInteractive)
 {
     setHorizontalHeader(new TwoLineHeader);
     setObjectName(u"guaranteeTable"_s);
@@ -203,8 +207,9 @@ int GuaranteeView::fitCells()
 {
     constexpr int results = std::tuple_size_v<decltype(kFaultClasses)>;
     const int room = viewport()->width();
-    m_model.setCompact(m_mayBeCompact && width() < kLinesForCures * fontMetrics().height());
-    const int titles = std::min(naturalWidth(0), room * (m_model.isCompact() ? 24 : 30) / 100);
+    m_model.setCompact(m_mayBeCompact && (!m_isInteractive || width() < kLinesForCures * fontMetrics().height()));
+    const int titlesPercent = m_model.isCompact() ? 24 : 30;
+    const int titles = std::min(naturalWidth(0), room * (m_fillsHeight ? 34 : titlesPercent) / 100);
     int headers = 0, widestHeader = 0;
     for (int column = 1; column <= results; ++column) {
         headers += horizontalHeader()->sectionSizeHint(column);
@@ -223,7 +228,7 @@ int GuaranteeView::fitCells()
             option.rect = {0, 0, columnWidth(column) - 1, 1};
             height = std::max(height, itemDelegate()->sizeHint(option, m_model.index(row, column)).height());
         }
-        setRowHeight(row, height + fontMetrics().height() / 4);
+        setRowHeight(row, height + (m_fillsHeight ? 0 : fontMetrics().height() / 4));
     }
     const int needed = horizontalHeader()->sizeHint().height() + verticalHeader()->length() + 2 * frameWidth();
     for (int row = 0; m_fillsHeight && needed < height() && row < m_model.rowCount(); ++row)

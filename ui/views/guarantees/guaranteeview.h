@@ -20,7 +20,7 @@ public:
     int fitCells();
     /// The rows then share any height that they do not need.
     void setFillsHeight(bool fills) { m_fillsHeight = fills; }
-    /// Lets a narrow view use GuaranteeModel::setCompact().
+    /// Lets a narrow view, or that of a figure, use GuaranteeModel::setCompact().
     void allowCompact() { m_mayBeCompact = true; }
     /// Whether no title or result is wrapped.
     bool hasRoomForLabels() const;
@@ -37,6 +37,7 @@ private:
     int naturalWidth(int column) const;
 
     GuaranteeModel m_model;
+    bool m_isInteractive;
     bool m_fillsHeight = false, m_mayBeCompact = false;
 };
 

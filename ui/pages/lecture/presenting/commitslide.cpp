@@ -1,12 +1,14 @@
 #include "pages/lecture/presenting/commitslide.h"
 
 #include "views/durability/commitpicture.h"
+#include "views/durability/pagetilesview.h"
 
 namespace retrylab {
 
 CommitSlide::CommitSlide(const QString &workerProgram) : m_source(workerProgram), m_picture(new CommitPicture)
 {
     m_picture->setParent(this);
+    m_picture->viewer().tiles()->allowSmallerLabels();
     connect(&m_source, &CommitSource::changed, this, &CommitSlide::showCut);
     connect(&m_picture->viewer(), &CommitViewer::changed, this, &CommitSlide::fit);
 }
