@@ -8,6 +8,7 @@
 #include "support/i18n/contexts.h"
 
 #include <QCoreApplication>
+#include <QPainter>
 
 #include <algorithm>
 
@@ -206,6 +207,20 @@ QList<PageColumn> answerPages(Scheme scheme, const Slide &slide, const SavedRun 
     return pages;
 }
 
+/// In the top margin, because the picture reaches down to the edge.
+PageColumn::Painting withPageNumber(const PageColumn::Painting &page, qsizetype number, qsizetype count, Scheme scheme)
+{
+    const QString text = LecturePagesText::tr("Page %1 of %2").arg(number).arg(count);
+    return [page, text, look = FigureLook(scheme, 16)](QPainter &painter) {
+        painter.save();
+        page(painter);
+        painter.restore();
+        painter.setFont(look.font);
+        painter.setPen(look.colors().text);
+        painter.drawText(QRectF(kSlideMargin, 0, kSlideWidth, kSlideTop), Qt::AlignRight | Qt::AlignBottom, text);
+    };
+}
+
 FigureOptions optionsFor(const QList<FigurePart> &parts, Scheme scheme, FigurePreset preset)
 {
     FigureOptions options;
@@ -260,6 +275,8 @@ QList<SlidePreview::Painting> slidePages(const SlideSide &side, Scheme scheme)
     QList<SlidePreview::Painting> paintings;
     for (const PageColumn &page : std::as_const(pages))
         paintings << page.asPage(kSlideSize, {kSlideMargin, kSlideTop});
+    for (qsizetype i = 0; paintings.size() > 1 && i < paintings.size(); ++i)
+        paintings[i] = withPageNumber(paintings[i], i + 1, paintings.size(), scheme);
     return paintings;
 }
 
