@@ -10846,8 +10846,8 @@
         <translation>재전달: ack가 없을 때만</translation>
     </message>
     <message>
-        <source>Automatic retry: only if no reply arrives</source>
-        <translation>자동 재시도: 응답이 없을 때만</translation>
+        <source>Automatic retry: only if no result arrives</source>
+        <translation>자동 재시도: 결과를 받지 못했을 때만</translation>
     </message>
     <message>
         <source>A commit in %1 mode at %2</source>
@@ -10858,12 +10858,12 @@
         <translation>실행 B: %1</translation>
     </message>
     <message>
-        <source>The question is about this run (B)</source>
-        <translation>이 실행(B)에 대한 질문입니다</translation>
+        <source>The question is about run B, which follows</source>
+        <translation>질문은 다음의 실행 B에 대한 것입니다</translation>
     </message>
     <message>
-        <source>To be compared with run A: %1</source>
-        <translation>비교할 실행 A: %1</translation>
+        <source>Run A: %1</source>
+        <translation>실행 A: %1</translation>
     </message>
     <message>
         <source>Two runs side by side</source>
@@ -16431,6 +16431,10 @@ MIT 라이선스로 배포합니다. Qt는 GNU LGPL 버전 3에 따라 사용합
     <message>
         <source>Discard</source>
         <translation>저장 안 함</translation>
+    </message>
+    <message>
+        <source>Lectures (*.retrylab)</source>
+        <translation>강의 (*.retrylab)</translation>
     </message>
 </context>
 <context>

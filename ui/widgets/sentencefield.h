@@ -13,11 +13,16 @@ public:
 
     /// Does not emit textEdited().
     void setText(const QString &text);
+    /// An empty field grows to show all of it.
+    void setPlaceholder(const QString &text);
     QSize sizeHint() const override;
     QSize minimumSizeHint() const override;
 
 Q_SIGNALS:
     void textEdited(const QString &text);
+
+protected:
+    void resizeEvent(QResizeEvent *event) override;
 
 private:
     QSize sizeFor(int textHeight) const;

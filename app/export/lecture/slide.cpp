@@ -66,6 +66,18 @@ qsizetype positionOfQuestion(const Recording &run, const SlideOptions &options, 
     return moments.value(moments.size() - 1, 1);
 }
 
+void useUsualPanels(SlideOptions &options, const Recording &run)
+{
+    options.showsTimeline = true;
+    options.showsTables = !run.baseline; // A pair needs the whole width.
+    options.showsStorage = run.experiment.fault.cutsPower() && !run.experiment.isTraffic();
+}
+
+QString nameWithDurability(const Recording &run)
+{
+    return nameOf(run) + durabilitySuffix(run);
+}
+
 } // namespace
 
 Question usualQuestion(const Experiment &experiment)
@@ -145,8 +157,7 @@ SlideOptions slideOptions(const SavedRun &run)
         const Experiment &experiment = run.recording.experiment;
         // Nobody can predict which outcome of a power cut the teacher chose.
         options.question = experiment.clients > 0 && experiment.cutOutcome == 0 ? usualQuestion(experiment) : Question::None;
-        options.showsTables = !run.recording.baseline; // A pair needs the whole width.
-        options.showsStorage = experiment.fault.cutsPower() && !experiment.isTraffic();
+        useUsualPanels(options, run.recording);
     }
     return options;
 }
@@ -169,7 +180,7 @@ QString slideTitle(const SavedRun &run)
         return SlideText::tr("Untitled slide");
     if (run.comparedRun) // The name of one run would stand above the result of the other.
         return SlideText::tr("Two runs side by side");
-    return nameOf(run.recording) + durabilitySuffix(run.recording);
+    return nameWithDurability(run.recording);
 }
 
 Slide slideOf(const SavedRun &run)
@@ -180,6 +191,8 @@ Slide slideOf(const SavedRun &run)
         slide.caption = scenario->caption();
     if (run.isText())
         return slide;
+    if (run.comparedRun) // Its answer is always the two traces, so the editor offers no choice.
+        useUsualPanels(slide.options, run.recording);
     slide.interventions = interventionsIn(run.recording);
     slide.captionHasSettings = scenario && scenario->isInChapter() && slide.caption == scenario->caption() &&
                                slide.interventions.isEmpty() && !run.comparedRun;
@@ -219,19 +232,35 @@ Slide printedSlideOf(const SavedRun &run)
     return slide;
 }
 
-QStringList stepSettings(const SavedRun &run)
+QStringList slideSettings(const Experiment &experiment)
 {
-    const Experiment experiment = settingsAsRun(run.recording);
     QStringList lines = decidingSettings(experiment);
     if (experiment.fault.place && experiment.policy.tries > 1)
         lines << (experiment.design.isQueue() ? SlideText::tr("Redelivery: only if there is no ack")
-                                              : SlideText::tr("Automatic retry: only if no reply arrives"));
-    lines += interventionsIn(run.recording);
-    if (const auto &other = run.comparedRun) {
-        lines.prepend(SlideText::tr("The question is about this run (B)"));
-        lines << SlideText::tr("To be compared with run A: %1").arg(nameOf(*other) + durabilitySuffix(*other));
-    }
+                                              : SlideText::tr("Automatic retry: only if no result arrives"));
     return lines;
+}
+
+QStringList stepSettings(const SavedRun &run)
+{
+    QStringList lines;
+    if (run.comparedRun)
+        lines << firstRunOf(run).name << SlideText::tr("The question is about run B, which follows");
+    return lines + slideSettings(settingsAsRun(run.recording)) + interventionsIn(run.recording);
+}
+
+SavedRun firstRunOf(const SavedRun &comparison)
+{
+    const Recording &run = *comparison.comparedRun;
+    SlideOptions options;
+    useUsualPanels(options, run);
+    return {.recording = run, .name = SlideText::tr("Run A: %1").arg(nameWithDurability(run)), .options = options};
+}
+
+QString secondRunTitle(const SavedRun &comparison)
+{
+    const bool hasTitle = !comparison.name.trimmed().isEmpty() || scenarioOf(comparison);
+    return SlideText::tr("Run B: %1").arg(hasTitle ? slideTitle(comparison) : nameWithDurability(comparison.recording));
 }
 
 QString markedTitle(const QString &title, const SlideOptions &options)

@@ -38,8 +38,14 @@ SlideOptions slideOptions(const SavedRun &run);
 /// Beside the timeline, the tables give way to the storage layers, which show their rows, and to the cells of traffic, which
 /// count them.
 bool showsTables(const SlideOptions &options, const Experiment &experiment);
-/// decidingSettings() and interventionsIn(), with the names of both runs if the step is a comparison.
+/// decidingSettings(), and for a run with a crash, when the request is sent again.
+QStringList slideSettings(const Experiment &experiment);
+/// slideSettings() and interventionsIn(), with the names of both runs if the step is a comparison.
 QStringList stepSettings(const SavedRun &run);
+/// Run A of a comparison as a slide of its own, without a question. A presentation shows it before it asks about run B.
+SavedRun firstRunOf(const SavedRun &comparison);
+/// The title above run B of a comparison, while it is shown alone.
+QString secondRunTitle(const SavedRun &comparison);
 /// The title with a note if the step is optional.
 QString markedTitle(const QString &title, const SlideOptions &options);
 /// Whether it is only a recording, without the texts or options of a slide.

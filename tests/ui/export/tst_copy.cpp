@@ -123,6 +123,8 @@ class TestCopy : public QObject, private WindowTest
         QVERIFY(isKeptViewShown());
         click<QPushButton>("keepSlideRun");
         m_window->setPresenting(true);
+        if (lecture().current()->comparedRun) // Past run A.
+            QTest::keyClick(m_window.get(), Qt::Key_PageDown);
         QVERIFY(m_window->view().playback().hasUnrevealed());
         for (int i = 0; i < 40 && m_window->view().playback().hasUnrevealed(); ++i) {
             QVERIFY(!isKeptViewShown());

@@ -11,6 +11,8 @@
 #include "support/samplelecture.h"
 #include "support/terminal.h"
 #include "support/tools.h"
+#include "export/figurefile.h"
+#include "ui/export/printedfigure.h"
 
 #include <QDir>
 #include <QPainter>
@@ -208,7 +210,7 @@ private Q_SLOTS:
         }
     }
 
-    FULL_ONLY void theTableOfGuaranteesIsLegibleInPowerPoint()
+    FULL_ONLY void theTableOfGuaranteesIsLegibleInPowerPointAndInAColumn()
     {
         const auto steps = withComputedSlides({*std::ranges::find_if(m_chapter, &SavedRun::isGuaranteeTable)});
         QVERIFY(steps);
@@ -219,6 +221,12 @@ private Q_SLOTS:
                                       .constFirst();
             const auto probe = TextProbe::of(figure.size(), [&figure](QPainter &painter) { figure.paint(painter); });
             QCOMPARE_GE(heightOf(std::ranges::min(probe->words(), {}, heightOf)), 17); // Of 720.
+            FigureOptions narrow;
+            narrow.widthMm = figurePresetWidthMm(FigurePreset::Column);
+            const Figure column(figureContentOf(steps->constFirst()), narrow);
+            if (const QString folder = qEnvironmentVariable("RETRYLAB_PICTURES"); !folder.isEmpty())
+                figureImage(column, 3).save(folder + "/designs-column-" + language + ".png");
+            QCOMPARE_GE(PrintedFigure(column).smallestPoints, 7.0);
         }
     }
 
@@ -303,7 +311,7 @@ private Q_SLOTS:
         SavedRun pair = m_own[2], traffic = *std::ranges::find(m_chapter, QString("traffic-duplicates"), &SavedRun::scenario);
         pair.comparedRun = m_own[1].recording;
         traffic.options = SlideOptions{.request = 12};
-        QVERIFY(textOf(lectureWorksheet({pair})).contains("runA:effectfirst"));
+        QVERIFY(textOf(lectureWorksheet({pair})).contains("RunA:effectfirst"));
         for (const QString &text :
              {textOf(lectureSlides({pair, traffic}, Scheme::Light)), textOf(lectureAnswerKey({pair, traffic}))})
             QVERIFY2(text.contains("Firstdifference") && text.contains("order-13"), qPrintable(text));
@@ -346,6 +354,15 @@ private Q_SLOTS:
                 QVERIFY2(points >= 7, qPrintable(QString("%1, %2: %3 pt").arg(figure.title(), smallest.text).arg(points)));
             }
         }
+    }
+
+    void aContinuedSlideNumbersItsPages()
+    {
+        Experiment race = longRaceStep().recording.experiment;
+        race.clients = race.workers = 8;
+        const Document slides = lectureSlides({recordedStep(race, "Race")}, Scheme::Light);
+        QVERIFY(slides.pages.size() > 2 && !textOf(slides, 0).contains("Page1"));
+        QVERIFY(textOf(slides, 2).contains(QString("Page2of%1").arg(slides.pages.size() - 1)));
     }
 
     void aLongCaptionStaysTextAndOnThePage()

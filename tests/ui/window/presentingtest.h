@@ -91,7 +91,9 @@ protected:
     QString textSlide() const
     {
         const QLabel *title = find<QLabel>("textSlideTitle");
-        return title && title->isVisible() ? title->text() : QString();
+        if (!title || !title->parentWidget()->isVisible())
+            return {};
+        return title->isVisible() ? title->text() : label("slideTitle"); // That of a picture is in the caption bar.
     }
     void jumpTo(const QString &id)
     {

@@ -761,7 +761,8 @@ private Q_SLOTS:
         click<QPushButton>("predict2");
         bool hasShownInterim = false;
         for (int presses = 0; presses < 30 && m_window->view().playback().hasUnrevealed(); ++presses) {
-            QVERIFY2(!find<HeadlineBar>()->isVisible() && !find<QLabel>("slideSettings")->isVisible(), qPrintable(headline()));
+            QVERIFY2(!find<HeadlineBar>()->isVisible(), qPrintable(headline()));
+            QVERIFY(find<QLabel>("slideSettings")->isVisible()); // The slide has no caption.
             if (m_window->view().playback().timeline().latest().hasEnded() && !std::exchange(hasShownInterim, true))
                 savePicture("interim");
             key(Qt::Key_PageDown);

@@ -12,6 +12,7 @@
 #include "views/steps/stepcolumns.h"
 #include "views/steps/stepdiagram.h"
 #include "window/appearance.h"
+#include "views/durability/pagetilesview.h"
 
 #include <QCheckBox>
 #include <QSignalSpy>
@@ -249,6 +250,21 @@ private Q_SLOTS:
         QVERIFY(isShown("textSlideTitle") && isResting()); // The last slide stays.
         QCOMPARE(label("textSlideTitle"), markedTitle(steps.constLast().title(), steps.constLast().options()));
         QCOMPARE(m_window->size(), size);
+    }
+
+    SLOW void picturesOnTextSlidesAreLarge()
+    {
+        present("en", {1280, 720});
+        const QList<Scenario> steps = chapterScenarios();
+        for (const auto &[id, name] :
+             {std::pair("journal", "pageTiles"), {"wal", "pageTiles"}, {"guarantees", "guaranteeTable"}}) {
+            m_window->presentation().jumpTo(int(std::ranges::find(steps, QString(id), &Scenario::id) - steps.begin()));
+            const QWidget *picture = m_window->view().findChild<QWidget *>(name);
+            if (const auto *tiles = qobject_cast<const PageTilesView *>(picture))
+                QTRY_VERIFY(tiles->shown().analysis);
+            QVERIFY(picture->isVisible() && label("slideTitle") == findScenario(QString(id))->title());
+            QTRY_VERIFY2(picture->fontInfo().pixelSize() >= 19, id);
+        }
     }
 
     /// Each step has a conclusion but no caption.

@@ -385,7 +385,7 @@ void HeadlineBar::fitRow()
     m_words->setStretch(1, 5);
     setChoicePixels(std::max(10, forAudience));
     m_text->setPixelRange(least, row * 2 / 5);
-    m_detail->setPixelRange(least, m_question ? forAudience : row * 2 / 9);
+    m_detail->setPixelRange(least, m_question || m_isCompact ? forAudience : row * 2 / 9);
     m_feedback->setPixelRange(least, row / 3); // A class reads its votes from the back of the room.
 }
 

@@ -70,7 +70,7 @@ void LectureFile::saveAs()
         return Q_EMIT m_files.hintWanted(tr("The lecture is empty, so it was not saved."));
     const QFileInfo current(m_path);
     const QString name = m_path.isEmpty() ? QStringLiteral("lecture") : current.dir().filePath(current.completeBaseName());
-    const QString path = m_files.askForRunFile(tr("Save lecture"), name + QStringLiteral(".retrylab"));
+    const QString path = m_files.pathFor(tr("Save lecture"), name + QStringLiteral(".retrylab"), tr("Lectures (*.retrylab)"));
     if (!path.isEmpty())
         write(path);
 }

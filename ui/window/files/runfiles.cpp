@@ -94,7 +94,7 @@ void RunFiles::saveShown(bool asPage)
     if (runs.isEmpty())
         return Q_EMIT hintWanted(tr("This page has no run to save."));
     const QString path = asPage ? pathFor(tr("Save as web page"), QStringLiteral("run.html"), tr("Web pages (*.html)"))
-                                : askForRunFile(tr("Save run"), QStringLiteral("run.retrylab"));
+                                : pathFor(tr("Save run"), QStringLiteral("run.retrylab"), tr("Runs (*.retrylab)"));
     if (path.isEmpty())
         return;
     const auto isLectureFile = [path, lecturePath = m_lecture->path()] {
@@ -124,11 +124,6 @@ QString RunFiles::pathFor(const QString &title, const QString &name, const QStri
     if (!path.isEmpty())
         m_folder = QFileInfo(path).absolutePath();
     return path;
-}
-
-QString RunFiles::askForRunFile(const QString &title, const QString &suggestion)
-{
-    return pathFor(title, suggestion, tr("Runs (*.retrylab)"));
 }
 
 void RunFiles::write(const QList<SavedRun> &runs, const QString &path, const Written &done)

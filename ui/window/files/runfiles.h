@@ -41,7 +41,6 @@ public:
     void choose(const QString &title, const Loaded &done);
     LectureFile &lecture() { return *m_lecture; }
     /// Empty if the user cancels.
-    QString askForRunFile(const QString &title, const QString &suggestion);
     QString pathFor(const QString &title, const QString &name, const QString &filter);
     /// The folder of the last file.
     const QString &folder() const { return m_folder; }

@@ -3,10 +3,16 @@
 #include "pages/lecture/editor/slidelist.h"
 #include "pages/lecture/lectureview.h"
 #include "ui/window/presentingtest.h"
+#include "export/lecture/settingstext.h"
+#include "model/experiment/clientmode.h"
+#include "pages/lecture/presenting/presentation.h"
+#include "widgets/linebreaks.h"
+#include "widgets/sentencefield.h"
 
 #include <QCheckBox>
 #include <QPlainTextEdit>
 #include <QSignalSpy>
+#include <QTableView>
 
 using namespace retrylab;
 
@@ -152,9 +158,82 @@ private Q_SLOTS:
         for (const QLabel *label : find<LectureView>()->findChildren<QLabel *>())
             labelled << (label->isVisible() && !label->text().isEmpty() ? label->buddy() : nullptr);
         for (const QWidget *field : find<LectureView>()->findChildren<QWidget *>()) {
-            if (field->inherits("QPlainTextEdit") || field->inherits("QComboBox"))
+            if (!field->isHidden() && (field->inherits("QPlainTextEdit") || field->inherits("QComboBox")))
                 QVERIFY2(labelled.contains(field), qPrintable(field->objectName()));
         }
+    }
+
+    void aComparisonHasNoChoiceOfPicture()
+    {
+        edit({slide(u"effect-first", {}), slide(u"one-commit", "The fix")});
+        clickSlide(1);
+        chooseIn("slidePicture", "Tables");
+        chooseIn("slideComparison", "1. " + list().titleAt(0));
+        QVERIFY(!find<QWidget>("slidePicture")->isVisible() && slideOf(*lecture().current()).options.showsTimeline);
+        chooseIn("slideComparison", "No other run");
+        QVERIFY(find<QWidget>("slidePicture")->isVisible() && !slideOf(*lecture().current()).options.showsTimeline);
+    }
+
+    void aComparisonShowsRunABeforeItAsksAboutRunB()
+    {
+        m_window->view().setAsks(true);
+        SavedRun pair = slide(u"one-commit", "The fix");
+        pair.comparedRun = slide(u"effect-first", {}).recording;
+        presentSlides({{.recording = {}, .name = "Week 7"}, pair});
+        for (const Qt::Key arrival : {Qt::Key_PageDown, Qt::Key_PageUp}) {
+            if (arrival == Qt::Key_PageUp) {
+                key(Qt::Key_PageDown);
+                QTRY_VERIFY(isAsking());
+                QCOMPARE(label("slideTitle"), "Run B: The fix");
+            }
+            key(arrival);
+            QVERIFY(label("slideTitle").startsWith("Run A: effect first") && place() == "2 of 2");
+            QCOMPARE(headline(), "1 request, 2 jobs: done twice.");
+            QVERIFY(!isAsking() && m_window->presentation().isBeforeAnswer());
+        }
+        key(Qt::Key_PageUp);
+        QCOMPARE(textSlide(), "Week 7");
+    }
+
+    void withoutACaptionTheExportedSettingsStayAboveTheRun()
+    {
+        const SavedRun own = slide(u"effect-first", "Two commits");
+        presentSlides({own});
+        for (int stop = 0; stop < 3; ++stop) {
+            QVERIFY(find<QLabel>("slideSettings")->isVisible());
+            QCOMPARE(label("slideSettings"), settingsLine(stepSettings(own)));
+            key(Qt::Key_PageDown);
+        }
+    }
+
+    void aLargeRunKeepsTheScopesThatDistinguishItsRecords()
+    {
+        Experiment crowd = LabTest::experiment(u"one-commit");
+        setClientsWithDefaults(crowd, 40, ClientMode::DifferentRequests);
+        presentSlides({{.recording = {crowd, {}, LabTest().run(crowd).events()}, .name = "Crowd"}});
+        key(Qt::Key_PageDown);
+        finishLayout();
+        const QTableView *records = m_window->view().findChild<QTableView *>("requests");
+        QCOMPARE(records->model()->headerData(1, Qt::Horizontal).toString(), "scope");
+        QVERIFY(records->isVisible() && !records->isColumnHidden(1));
+    }
+
+    void aFieldShowsItsWholePlaceholder()
+    {
+        SentenceField field;
+        field.resize(150, 40);
+        field.show();
+        const int usual = field.sizeHint().height();
+        field.setPlaceholder(QString("A long hint. ").repeated(7));
+        QCOMPARE_GT(field.sizeHint().height(), usual);
+        field.setText("Short");
+        QCOMPARE(field.sizeHint().height(), usual);
+    }
+
+    void aLineNeverStartsWithTheNumberThatEndsAClause()
+    {
+        QCOMPARE(withNoBreakSpaces("You predicted 1; the result is 2."), "You predicted\u00a01; the result is\u00a02.");
+        QCOMPARE(withNoBreakSpaces("It leaves 2 jobs in 1.5 s, ×2 duplicate"), "It leaves 2 jobs in 1.5 s, ×2\u00a0duplicate");
     }
 
     void everyEditCanBeUndoneAndRedone()

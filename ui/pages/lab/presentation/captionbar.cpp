@@ -6,6 +6,7 @@
 #include "widgets/fittedlabel.h"
 #include "widgets/scaledfont.h"
 #include "widgets/screenreader.h"
+#include "widgets/linebreaks.h"
 
 #include <QEvent>
 #include <QHBoxLayout>
@@ -234,13 +235,14 @@ void CaptionBar::refresh()
     QFont weight = m_text->font();
     weight.setBold(m_isConclusion && !m_sentenceHeight); // On a slide, it must not compete with the title.
     m_text->setFont(weight);
-    m_settings->setText(m_experiment && !m_sentenceHeight ? settingsLine(decidingSettings(*m_experiment) + m_interventions)
-                                                          : QString());
+    const bool settingsReplaceText = m_sentenceHeight > 0 && m_text->text().isEmpty();
+    const bool showsSettings = m_experiment && (!m_sentenceHeight || settingsReplaceText);
+    m_settings->setText(showsSettings ? settingsLine(slideSettings(*m_experiment) + m_interventions) : QString());
     const bool hasRoom = m_sentenceHeight != 0;
     m_settings->setVisible(hasRoom && !m_settings->text().isEmpty());
     m_answer->setVisible(m_sentenceHeight > 0 && !m_answer->content().options.isEmpty());
-    m_text->setVisible(hasRoom &&
-                       (m_experiment || !m_text->text().isEmpty())); // A run without a caption may still get a conclusion.
+    // A run without a caption may still get a conclusion.
+    m_text->setVisible(hasRoom && !(showsSettings && settingsReplaceText) && (m_experiment || !m_text->text().isEmpty()));
     m_title->setVisible(m_count > 0);
     const bool showsControls = m_count == 0 || m_areControlsWanted || m_areControlsPinned;
     m_buttons->setVisible(m_count > 0 && showsControls);
@@ -269,7 +271,8 @@ int CaptionBar::textHeight(const FittedLabel &label, int pixels) const
     QFont sized = label.font();
     sized.setPixelSize(pixels);
     const int room = std::max(width(), 20 * fontMetrics().height()) - layout()->contentsMargins().left();
-    return label.text().isEmpty() ? 0 : QFontMetrics(sized).boundingRect(0, 0, room, 0, Qt::TextWordWrap, label.text()).height();
+    const QString text = withNoBreakSpaces(label.text());
+    return text.isEmpty() ? 0 : QFontMetrics(sized).boundingRect(0, 0, room, 0, Qt::TextWordWrap, text).height();
 }
 
 /// The bar keeps its height, so that the panels below do not move, unless the text would not fit in the smallest font.
@@ -283,6 +286,10 @@ void CaptionBar::fitText()
     const int below = m_sentenceHeight.value_or(
         m_isPresenting && m_presentedHeight > 0 ? m_presentedHeight - (m_count > 0 ? m_title->height() : 0) : line * 2);
     const int room = below - (m_answer->isHidden() ? 0 : m_answer->maximumHeight());
+    if (m_sentenceHeight && !m_settings->text().isEmpty()) {
+        m_settings->setFixedHeight(room);
+        return m_settings->setPixelRange(usual / 2, audiencePixels(*window()));
+    }
     int pixels = std::max(smallest, usual * 9 / 10);
     while (pixels > smallest && textHeight(*m_text, pixels + 1) + textHeight(*m_settings, pixels) > room)
         --pixels;

@@ -45,8 +45,8 @@ public:
     void setPresentedHeight(int height);
     /// On a slide that only asks, the text and the settings are the question's conditions. The bar grows to keep them large.
     void setSpacious(bool spacious);
-    /// For a presented step: below the title there is only the text, with any answer, in this height. Nothing returns to the
-    /// usual bar.
+    /// For a presented step: below the title there is only the text, or else the settings, with any answer, in this height.
+    /// Nothing returns to the usual bar.
     void setSentenceHeight(std::optional<int> height);
     /// For a presented step whose question has been answered. Without options, it shows nothing.
     void setAnswer(const AnswerRow::Content &answer);

@@ -150,8 +150,7 @@ void SlideFields::showTexts(const SavedRun &slide)
     const auto show = [](SentenceField *field, const QString &own, const QString &usual, const QString &hint) {
         if (const QString text = own.isEmpty() ? usual : own; text != field->toPlainText())
             field->setText(text);
-        field->setPlaceholderText(usual.isEmpty() ? hint : usual);
-        field->viewport()->update(); // Qt does not repaint for another placeholder.
+        field->setPlaceholder(usual.isEmpty() ? hint : usual);
     };
     const bool hasOwnTitle = m_document.current() && !slide.name.isEmpty();
     show(m_title, slide.name, example.title,
@@ -177,8 +176,9 @@ void SlideFields::showOptions(const SavedRun &slide)
     const bool hasRun = !slide.isText();
     const QList<Event> &events = slide.recording.events;
     const bool hasCrash = std::ranges::find(events, EventKind::Killed, &Event::kind) != events.end();
-    for (PlainCombo *field : {m_question, m_picture, m_comparison})
-        setShown(field, hasRun);
+    setShown(m_question, hasRun);
+    setShown(m_picture, hasRun && !slide.comparedRun);
+    setShown(m_comparison, hasRun);
     setShown(m_moment, hasCrash && options.question != SlideOptions::Question::None);
     m_optional->setChecked(options.isOptional);
     m_live->setVisible(hasRun);

@@ -62,6 +62,7 @@ void Presentation::start(const QList<SavedRun> &slides, int row)
 {
     m_slides = slides;
     m_row = row;
+    m_firstRun.reset();
     m_state = State::WhatIf; // Until the Lab has the slide.
     m_texts.reset();
     m_lab.playback.setDriver(this);
@@ -91,6 +92,7 @@ void Presentation::pause()
 void Presentation::discard()
 {
     m_slides.clear();
+    m_firstRun.reset();
     m_canResume = false;
     leaveSlide();
     if (!std::exchange(m_hasLentSettings, false))
@@ -101,9 +103,11 @@ void Presentation::discard()
 
 const Slide &Presentation::texts()
 {
-    if (!m_texts || m_texts->first != Language::current())
-        m_texts.emplace(Language::current(), slideOf(slide()));
-    return m_texts->second;
+    if (m_texts && m_texts->first == Language::current())
+        return m_texts->second;
+    if (m_firstRun) // Its title is translated.
+        m_firstRun->name = firstRunOf(m_slides.at(m_row)).name;
+    return m_texts.emplace(Language::current(), slideOf(slide())).second;
 }
 
 bool Presentation::hasPendingEdit() const
@@ -174,17 +178,32 @@ void Presentation::leaveSlide()
     m_state = State::WhatIf;
 }
 
-/// `position` is the number of events to show, or kWholeRun.
-void Presentation::showSlide(int row, qsizetype position)
+void Presentation::jumpTo(int row)
+{
+    if (!m_slides.at(row).comparedRun)
+        return showOwnRun(row, 1);
+    m_row = row;
+    m_firstRun = firstRunOf(m_slides.at(row));
+    showSlide(kWholeRun);
+}
+
+void Presentation::showOwnRun(int row, qsizetype position)
 {
     m_row = row;
+    m_firstRun.reset();
+    showSlide(position);
+}
+
+/// `position` is the number of events to show, or kWholeRun.
+void Presentation::showSlide(qsizetype position)
+{
     m_texts.reset();
     m_isEdited = false;
     m_state = State::Starting;
     m_hasAsked = true; // Until the Lab has this run.
     const Slide shown = texts();
     const Recording &run = slide().recording;
-    m_answer.setStep(row, slide(), shown);
+    m_answer.setStep(m_row, slide(), shown);
     m_position = position == kWholeRun ? run.events.size() : position;
     const Scenario *scenario = scenarioOf(slide());
     const bool runsLive = !slide().isText() && shown.options.runsLive && position == 1 && !m_lab.session.file().isEmpty() &&
@@ -219,14 +238,23 @@ bool Presentation::showKeptView()
            (slide().options && m_lab.timeline.openedRequest() < 0 && m_lab.timeline.pickRequest(slide().options->request));
 }
 
-/// Starts the next slide (1), or shows the end of the previous one (-1). Returns false if there is none.
+/// Starts the next slide (1), or shows the end of the previous one (-1). Run A of a comparison counts as a slide. Returns false
+/// if there is none.
 bool Presentation::go(int by)
 {
+    if (by > 0 && m_firstRun) {
+        showOwnRun(m_row, 1);
+        return true;
+    }
+    if (by < 0 && slide().comparedRun) {
+        jumpTo(m_row);
+        return true;
+    }
     const bool skipsOptional = m_lab.layout.caption().skipsOptionalSteps();
     for (int row = m_row + by; row >= 0 && row < m_slides.size(); row += by) {
         if (skipsOptional && slideOptions(m_slides[row]).isOptional)
             continue;
-        showSlide(row, by > 0 ? 1 : kWholeRun);
+        by > 0 ? jumpTo(row) : showOwnRun(row, kWholeRun);
         return true;
     }
     return false;
@@ -250,17 +278,17 @@ bool Presentation::next()
         return true;
     if (m_state != State::WhatIf)
         return showKeptView() || go(1);
-    showSlide(m_row, m_position);
+    showSlide(m_position);
     return true;
 }
 
 bool Presentation::previous()
 {
     if (hasPendingEdit() || (m_state == State::WhatIf && isAtStart())) {
-        showSlide(m_row, m_position);
+        showSlide(m_position);
         return true;
     }
-    if (isAtStart())
+    if (isAtStart() || (m_firstRun && m_state == State::Recorded)) // Run A appeared in one step.
         return go(-1);
     m_lab.presenter.previous();
     repeatIfRewound();
@@ -287,7 +315,7 @@ void Presentation::repeatIfRewound()
         return;
     const qsizetype position = std::max<qsizetype>(1, m_lab.playback.position());
     if (position != m_lab.playback.timeline().events().size() && (position == 1 || position == texts().askedAt))
-        showSlide(m_row, position);
+        showSlide(position);
 }
 
 void Presentation::askIfDue()
@@ -317,7 +345,7 @@ void Presentation::showMoment()
         m_textSlides.show(slide(), m_row == 0);
     const Slide shown = isWhatIf() ? whatIfTexts() : texts();
     m_lab.layout.setView(view(), panels());
-    showCaption(showsText() ? Slide() : shown);
+    showCaption(showsText() ? TextSlides::captionOf(slide()) : shown);
     m_lab.layout.setHeader(header(shown));
 }
 
@@ -379,7 +407,8 @@ void Presentation::showCaption(const Slide &shown)
     const PlaybackModel &playback = m_lab.playback;
     const bool isAnswered = hasReachedConclusion(), isConcluded = isAnswered && !shown.conclusion.isEmpty();
     const bool isAfterCrash = prediction() && m_state != State::Starting && m_answer.isAnsweredByCrash(playback.position());
-    QString title = markedTitle(shown.title, shown.options);
+    const bool showsSecondRun = slide().comparedRun && !isWhatIf() && !m_lab.comparisons.view();
+    QString title = markedTitle(showsSecondRun ? secondRunTitle(slide()) : shown.title, shown.options);
     if (isAnswered && !shown.answerTitle.isEmpty())
         title = shown.answerTitle;
     else if (isAfterCrash)

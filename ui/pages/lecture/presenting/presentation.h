@@ -30,10 +30,10 @@ public:
 
     /// The slide that is shown, or that a what-if has left.
     int row() const { return m_row; }
-    /// Shows this slide from its start.
-    void jumpTo(int row) { showSlide(row, 1); }
+    /// Shows this slide from its start. A comparison starts with the result of its run A.
+    void jumpTo(int row);
     /// Whether the slide's run has not reached its end yet.
-    bool isBeforeAnswer() const { return !slide().isText() && m_position < slide().recording.events.size(); }
+    bool isBeforeAnswer() const { return m_firstRun || (!slide().isText() && m_position < slide().recording.events.size()); }
 
     bool turnPage(int by) override;
     bool stepRow(int by) override;
@@ -49,7 +49,7 @@ private:
     };
     static constexpr qsizetype kWholeRun = -1;
 
-    const SavedRun &slide() const { return m_slides.at(m_row); }
+    const SavedRun &slide() const { return m_firstRun ? *m_firstRun : m_slides.at(m_row); }
     const Slide &texts();
     bool showsText() const { return m_state != State::WhatIf && slide().isText(); }
     bool isWhatIf() const { return m_state == State::WhatIf || hasPendingEdit(); }
@@ -61,7 +61,8 @@ private:
     void noteNewLiveRun();
     void noteManualActions();
     void leaveSlide();
-    void showSlide(int row, qsizetype position);
+    void showOwnRun(int row, qsizetype position);
+    void showSlide(qsizetype position);
     bool showKeptView();
     bool go(int by);
     bool next();
@@ -82,6 +83,7 @@ private:
     WhatIfLog m_whatIf;
     QList<SavedRun> m_slides;
     int m_row = 0;
+    std::optional<SavedRun> m_firstRun;               ///< Stands in for a comparison while its run A is shown.
     std::optional<std::pair<QString, Slide>> m_texts; ///< A cache for the current slide, with its language.
     State m_state = State::Recorded;
     qsizetype m_position = 1; ///< In the slide's own run. A what-if returns to it.

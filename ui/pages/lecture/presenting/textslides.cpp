@@ -1,6 +1,5 @@
 #include "pages/lecture/presenting/textslides.h"
 
-#include "export/lecture/slide.h"
 #include "pages/lab/lablayout.h"
 #include "pages/lecture/presenting/commitslide.h"
 #include "pages/lecture/presenting/textslideview.h"
@@ -21,6 +20,13 @@ void TextSlides::show(const SavedRun &slide, bool isFirst)
     QWidget *picture = pictureOf(slide);
     m_view->setPicture(picture);
     m_view->setSlide(markedTitle(texts.title, texts.options), texts.caption, isFirst && !picture);
+}
+
+Slide TextSlides::captionOf(const SavedRun &slide)
+{
+    if (!slide.commitCut && !slide.isGuaranteeTable())
+        return {};
+    return {slideTitle(slide), {}, {}, slideOptions(slide)};
 }
 
 /// Null for a slide with only text.

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "export/runfile/runfile.h"
+#include "export/lecture/slide.h"
 
 #include <QObject>
 
@@ -21,6 +21,8 @@ public:
     TextSlides(LabLayout &layout, QString workerProgram);
 
     void show(const SavedRun &slide, bool isFirst);
+    /// What the caption bar shows above it. Its row is empty otherwise, so it takes the title of a picture, which needs the room.
+    static Slide captionOf(const SavedRun &slide);
 
 Q_SIGNALS:
     /// A failure was clicked in the table of guarantees.

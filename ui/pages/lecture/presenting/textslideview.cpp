@@ -80,11 +80,11 @@ void TextSlideView::fit()
     constexpr int smallest = 10, charactersInOneLine = 80;
     auto *rows = static_cast<QVBoxLayout *>(layout());
     const bool hasPicture = m_picture != nullptr;
-    const int margin = width() / (hasPicture ? 80 : 20);
-    rows->setContentsMargins(margin, 0, margin, height() / 30);
+    const int margin = hasPicture ? 0 : width() / 20;
+    rows->setContentsMargins(margin, 0, margin, hasPicture ? 0 : height() / 30);
     rows->setSpacing(height() / (hasPicture ? 100 : 30));
-    const int titleStretch = m_isOpening ? 5 : 1;
-    rows->setStretch(0, hasPicture ? 3 : titleStretch);
+    m_title->setVisible(!hasPicture);
+    rows->setStretch(0, m_isOpening ? 5 : 1);
     rows->setStretch(1, hasPicture ? 2 + 2 * int(m_text->text().size() > charactersInOneLine) : 6);
     m_title->setAlignment(m_isOpening ? Qt::AlignHCenter | Qt::AlignBottom : Qt::AlignLeft | Qt::AlignVCenter);
     m_text->setAlignment((m_isOpening ? Qt::AlignHCenter : Qt::AlignLeft) | Qt::AlignTop);

@@ -16,7 +16,7 @@ public:
 
     /// The opening slide of a lecture is centred.
     void setSlide(const QString &title, const QString &text, bool isOpening);
-    /// Shows a table or a picture below the text, or with null only the text. Takes ownership.
+    /// Shows a table or a picture below the text, without the title. With null, it shows only those. Takes ownership.
     void setPicture(QWidget *picture);
 
 protected:
