@@ -15,7 +15,6 @@
 #include "support/terminal.h"
 #include "support/testprogram.h"
 #include "support/tools.h"
-#include "course/progress/report.h"
 
 #include <QDir>
 #include <QDirIterator>
@@ -439,13 +438,6 @@ private Q_SLOTS:
         QCOMPARE(versions(), std::pair(7, 6));
         progress->handlers["client"].warnings["client"] << ProgramWarning::WallClockDeadline;
         QCOMPARE(versions(), std::pair(8, 7));
-        if (qEnvironmentVariableIsSet("WRITE")) {                                                                    // TEMP
-            QVERIFY(progress->save("/tmp/v8.json"));                                                                 // TEMP
-            QFile out("/tmp/v7.html");                                                                               // TEMP
-            QVERIFY(out.open(QIODevice::WriteOnly));                                                                 // TEMP
-            const auto all = readLessons(builtInLessons()).lessons;                                                  // TEMP
-            out.write(reportHtml(all, handInOf(all, *progress, "김하늘", timeOf("2027-01-05T09:00:00Z"))).toUtf8()); // TEMP
-        }                                                                                                            // TEMP
     }
 
     void handIns_data() { addRows("Hand-in"); }
