@@ -301,6 +301,21 @@ private Q_SLOTS:
         QVERIFY(!find<QPushButton>("replaceSlideRun")->isVisible());
     }
 
+    void leavingATextSlideRestoresTheSettingsOfTheLabsRun()
+    {
+        press("run");
+        settle();
+        const Experiment own = m_window->view().settings().current();
+        edit({slide(u"one-commit", "a"), {.recording = {}, .name = "b"}});
+        clickSlide(0);
+        click<QToolButton>("presentButton");
+        QVERIFY(m_window->view().settings().current() != own);
+        while (textSlide() != "b")
+            key(Qt::Key_PageDown);
+        key(Qt::Key_Escape);
+        QVERIFY(m_window->view().settings().current() == own && !m_window->view().settings().isBorrowed());
+    }
+
     void aPresentationReturnsToItsSlide()
     {
         edit({slide(u"effect-first", "a"), {.recording = {}, .name = "b"}, slide(u"one-commit", "c")});

@@ -84,9 +84,13 @@ void Presentation::pause()
     const bool wasText = showsText();
     m_lab.playback.setDriver(nullptr);
     m_lab.layout.setHasSlides(false);
-    if (wasText)
-        m_lab.playback.showLive();
     m_canResume = !wasText;
+    if (!wasText)
+        return;
+    // An earlier slide's settings stay only beside that slide's run.
+    if (m_lab.session.timeline().experiment() != m_lab.settings.current() && std::exchange(m_hasLentSettings, false))
+        m_lab.scenarios.abandon();
+    m_lab.playback.showLive();
 }
 
 void Presentation::discard()
