@@ -1,7 +1,7 @@
 #!/bin/sh
 # sh app/package.sh linux|windows|deb: builds a binary package in build/packages and tests it.
 # "windows --qt FOLDER" uses an existing Qt for Windows; otherwise the first run builds Qt.
-# RETRYLAB_WINDOWS_PYTHON selects the Python that goes into the Windows package; see resources/docs/install.md.
+# RETRYLAB_WINDOWS_PYTHON selects the Python that goes into the Windows package; see resources/docs/contributing.md.
 set -eu
 cd "$(dirname "$0")/.."
 

@@ -218,8 +218,9 @@ CommandSpec windowRow(const CommonOptions &common)
             "Opens the window. Any option that sets up the experiment replaces the saved settings; "
             "the design is then one-commit, with no kill, unless you specify otherwise."),
         .example = u"--design effect-first --kill before-insert-record"_s,
-        .options = {pathArgument(u"file"_s, u"FILE"_s, CommandLineText::tr("The lab file to open; created if it does not exist."),
-                                 false),
+        .options = {pathArgument(
+                        u"file"_s, u"FILE"_s,
+                        CommandLineText::tr("A lab file, saved runs or a class download. A missing lab file is created."), false),
                     design,
                     optionalKill(CommandLineText::tr("Initial kill point, or none.")),
                     fieldOption(u"clients"_s, u"N"_s, CommandLineText::tr("Number of clients, each with its own request."),

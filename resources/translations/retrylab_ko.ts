@@ -1367,10 +1367,6 @@
         <translation>초기 설계: 내장 설계 또는 설계 파일.</translation>
     </message>
     <message>
-        <source>The lab file to open; created if it does not exist.</source>
-        <translation>열 실험 파일. 없으면 새로 만듭니다.</translation>
-    </message>
-    <message>
         <source>Colour theme.</source>
         <translation>색 테마.</translation>
     </message>
@@ -2073,6 +2069,10 @@
     <message>
         <source>Some programs pass only the lenient durability rule. Add --strict-durability to grade as the course and the window do.</source>
         <translation>완화된 지속성 기준만 통과한 프로그램이 있습니다. 학습 과정이나 창과 같은 기준으로 채점하려면 --strict-durability를 지정하세요.</translation>
+    </message>
+    <message>
+        <source>A lab file, saved runs or a class download. A missing lab file is created.</source>
+        <translation>실험 파일, 저장한 실행 기록 또는 학급의 제출물 묶음. 실험 파일이 없으면 새로 만듭니다.</translation>
     </message>
 </context>
 <context>

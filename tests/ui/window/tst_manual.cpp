@@ -208,7 +208,8 @@ private Q_SLOTS:
         for (const QString &section : reference.section("## Shared", 0, 0).split("\n### ").sliced(1)) {
             const QString command = section.section(u'\n', 0, 0);
             const QStringList options = captures(retrylabRun(command.split(u' ') << "--help").out, option);
-            for (const QString &documented : captures(section, option))
+            const QString own = QString(section).remove("As for `attack --program`"); // The name of a command.
+            for (const QString &documented : captures(own, option))
                 QVERIFY2(options.contains(documented), qPrintable(command + " " + documented));
             known << options;
         }
