@@ -74,7 +74,9 @@ int RunBar::widthOf(const Button &button, Qt::ToolButtonStyle style) const
     for (const QString &text : button.texts)
         widest = std::max(widest, fontMetrics().horizontalAdvance(text));
     const int arrow = button.widget->menu() ? em * 4 / 5 : 0;
-    return arrow + (style == Qt::ToolButtonIconOnly ? 2 * em : widest + (style == Qt::ToolButtonTextOnly ? em : em * 5 / 2));
+    if (style == Qt::ToolButtonIconOnly)
+        return arrow + 2 * em;
+    return arrow + widest + em * (style == Qt::ToolButtonTextOnly ? 3 : 5) / 2;
 }
 
 int RunBar::widthFor(Qt::ToolButtonStyle style) const

@@ -1,7 +1,9 @@
 #include "pages/classroom/classwindow.h"
+#include "pages/classroom/gradetable.h"
 #include "pages/classroom/savebeforeclosing.h"
 #include "pages/classroom/savequeue.h"
 #include "pages/coding/editor/versiondialog.h"
+#include "pages/lab/bars/playbackbar.h"
 #include "pages/lab/settings/targetbutton.h"
 #include "session/savedialog.h"
 #include "support/classfolder.h"
@@ -13,6 +15,7 @@
 #include "window/help/helpmenu.h"
 #include "window/recovery/unsavedwork.h"
 #include "views/guarantees/guaranteerow.h"
+#include "views/timeline/timelineview.h"
 #include "support/terminal.h"
 
 #include <QFileDialog>
@@ -21,6 +24,7 @@
 #include <QScreen>
 #include <QScrollArea>
 #include <QScrollBar>
+#include <QSlider>
 #include <QTabWidget>
 #include <QTreeWidget>
 
@@ -40,7 +44,7 @@ class TestSmallScreen : public QObject, private PagesTest
 
     static QStringList problemsOf(const QWidget &window)
     {
-        QStringList problems = cutTexts(window);
+        QStringList problems = window.inherits("QFileDialog") ? QStringList() : cutTexts(window); // Qt lays that one out.
         if (window.size() != window.size().boundedTo(kRoom))
             problems << QStringLiteral("its size is %1x%2").arg(window.width()).arg(window.height());
         return problems;
@@ -85,6 +89,7 @@ class TestSmallScreen : public QObject, private PagesTest
         m_window->activateWindow();
         QVERIFY(QTest::qWaitForWindowActive(m_window.get()));
         inspectDialogs([&] { QTest::keySequence(m_window.get(), shortcut); });
+        QVERIFY2(!QTest::currentTestFailed(), qPrintable(shortcut.toString()));
     }
     static Reply choosing(const QString &path)
     {
@@ -141,8 +146,11 @@ private Q_SLOTS:
         settle();
         inspect(*m_window, "the Lab after a run");
         QTRY_VERIFY(showsEveryKillPoint());
-        for (const char *keys : {"Ctrl+E", "Ctrl+Shift+E", "F1", "Ctrl+O"})
+        const QSlider *rewind = find<PlaybackBar>()->findChild<QSlider *>();
+        QVERIFY(isFullyVisible(rewind) && rewind->width() > 4 * rewind->height());
+        for (const char *keys : {"Ctrl+E", "Ctrl+Shift+E", "F1"})
             inspectDialogOf(QKeySequence(QString::fromLatin1(keys)));
+        inspectDialogs([this] { trigger("openFile"); });
     }
 
     SLOW void everyPageFits()
@@ -234,8 +242,11 @@ private Q_SLOTS:
         for (int tab = 0; tab < pages->count(); ++tab) {
             pages->setCurrentIndex(tab);
             inspect(window, pages->tabText(tab));
-            window.grab().save(QString("/tmp/shots/class-%1-%2.png").arg(Language::current()).arg(tab)); // TEMP
         }
+        auto *grades = window.findChild<GradeTable *>();
+        grades->setCurrentItem(grades->topLevelItem(0));
+        QTRY_VERIFY(window.findChild<TimelineView *>()->isVisible());
+        inspect(window, "a failing run");
 
         const auto chooseColumn = [](QDialog &dialog) {
             dialog.findChild<QListWidget *>()->setCurrentRow(1);

@@ -222,7 +222,7 @@ void ClassWindow::fillTable(QTreeWidget &table, const Sheet &sheet)
         titles << column.title;
     table.setHeaderLabels(titles);
     for (int column = 0; column < titles.size(); ++column)
-        table.headerItem()->setToolTip(column, sheet.notes.join(u'\n'));
+        table.headerItem()->setToolTip(column, (QStringList{titles[column]} + sheet.notes).join(u'\n'));
     for (const QVariantList &row : sheet.rows) {
         auto *item = new QTreeWidgetItem(&table);
         for (int column = 0; column < row.size(); ++column) {

@@ -121,16 +121,17 @@ void SubmissionView::setRow(const std::optional<ClassGrades::Row> &row, const st
     m_details->setItems(row ? detailItems(*row) : QList<ClassTextList::Item>());
 
     const HandlerTest test = grade ? handlerTestOf(grade->report) : HandlerTest();
-    const bool hasRun = test.firstFailure().has_value(), hasHeadline = hasRun || test.exception;
-    if (hasHeadline)
+    const bool hasRun = test.firstFailure().has_value();
+    m_hasHeadline = hasRun || test.exception;
+    if (m_hasHeadline)
         m_banner->showHeadline(ownProgramHeadline(test));
-    m_banner->setVisible(hasHeadline);
+    fitBanner();
     m_showRun->setVisible(hasRun);
     m_showDetails->setVisible(hasRun);
     m_gradeAgain->setVisible(!grade && m_record.stages.contains(CheckResult::Status::Failed));
     const bool isNew = std::exchange(m_grade, grade) != grade;
     if (isNew)
-        m_run->showTest(hasHeadline ? std::optional(test) : std::nullopt);
+        m_run->showTest(m_hasHeadline ? std::optional(test) : std::nullopt);
     if (const bool hasNotice = m_record.hasDamagedEdit || m_record.hasOutdatedEdit; isNew || !hasRun)
         showReport(hasRun && !hasNotice ? static_cast<QWidget *>(m_run) : m_details);
     showCode();
@@ -160,9 +161,17 @@ void SubmissionView::showCode()
 void SubmissionView::showMarks()
 {
     QList<LineMark> marks = m_run->marksIn(QFileInfo(safeRelativePath(runnablePath(m_record.mainFile, true))).fileName());
-    for (const int line : m_banner->isHidden() ? m_record.failureLines : QList<int>())
+    for (const int line : m_hasHeadline ? QList<int>() : m_record.failureLines)
         marks.append({line, LineMark::Kind::Fault, tr("a step of the failing run")});
     m_code->setMarks(marks);
+}
+
+/// In a low window, the code needs the room of the headline, which the full report repeats.
+void SubmissionView::fitBanner()
+{
+    constexpr int leastWindowHeight = 560;
+    m_banner->fitToWindow();
+    m_banner->setVisible(m_hasHeadline && window()->height() >= leastWindowHeight);
 }
 
 void SubmissionView::showReport(QWidget *report)
@@ -191,7 +200,7 @@ void SubmissionView::changeEvent(QEvent *event)
 
 void SubmissionView::resizeEvent(QResizeEvent *event)
 {
-    m_banner->fitToWindow();
+    fitBanner();
     QWidget::resizeEvent(event);
 }
 

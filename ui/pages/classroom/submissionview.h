@@ -39,11 +39,13 @@ protected:
 private:
     void showCode();
     void showMarks();
+    void fitBanner();
     void showReport(QWidget *report);
     void retranslate();
 
     GradeRecord m_record;
     std::shared_ptr<const Grade> m_grade;
+    bool m_hasHeadline = false;
     ElidedLabel *m_heading;
     QWidget *m_source;
     CodingBanner *m_banner;

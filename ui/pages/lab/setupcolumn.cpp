@@ -18,6 +18,8 @@
 #include <QSpinBox>
 #include <QTextDocument>
 
+#include <utility>
+
 using namespace Qt::StringLiterals;
 
 namespace retrylab {
@@ -25,6 +27,7 @@ namespace retrylab {
 namespace {
 
 constexpr int kLeastSetupWidth = 270; ///< In pixels, with a font of 12 pixels.
+constexpr int kSectionGap = kPageMargin - 3, kCompactSectionGap = 2;
 constexpr int kUsualRacers = 2, kUsualTrafficClients = 5;
 const QList<Journal> kUsualJournals{Journal::Delete, Journal::Wal};
 
@@ -93,21 +96,21 @@ SetupColumn::SetupColumn(ExperimentModel &settings, KillPointOutcomes &outcomes,
     column->setSpacing(3);
     column->addWidget(m_clientsTitle);
     column->addLayout(clients);
-    column->addSpacing(kPageMargin - 3);
+    column->addSpacing(kSectionGap);
     column->addWidget(m_designTitle);
     column->addWidget(design);
-    column->addSpacing(kPageMargin - 3);
+    column->addSpacing(kSectionGap);
     column->addWidget(new KillPointField(settings, outcomes), 1);
     column->addWidget(m_notice);
-    column->addSpacing(kPageMargin - 3);
+    column->addSpacing(kSectionGap);
     column->addWidget(m_journalRow);
     column->addLayout(level);
     column->addWidget(m_level);
     column->addWidget(m_levelNote);
-    column->addSpacing(kPageMargin - 3);
+    column->addSpacing(kSectionGap);
     column->addWidget(m_run);
     column->addLayout(more);
-    column->addSpacing(kPageMargin - 3);
+    column->addSpacing(kSectionGap);
     column->addWidget(m_guarantees);
 
     connect(m_count, &QSpinBox::valueChanged, this,
@@ -168,7 +171,13 @@ void SetupColumn::chooseClients(int count, ClientMode mode)
 
 void SetupColumn::setCompact(bool compact)
 {
-    m_isCompact = compact;
+    if (std::exchange(m_isCompact, compact) == compact)
+        return;
+    for (int i = 0; i < layout()->count(); ++i) {
+        if (QSpacerItem *gap = layout()->itemAt(i)->spacerItem())
+            gap->changeSize(0, compact ? kCompactSectionGap : kSectionGap, QSizePolicy::Minimum, QSizePolicy::Fixed);
+    }
+    layout()->invalidate();
     showNotes();
 }
 

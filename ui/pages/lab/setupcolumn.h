@@ -30,7 +30,7 @@ public:
     /// Makes the primary button follow and trigger this action.
     void setRunAction(QAction *run);
     GuaranteeRow &guarantees() const { return *m_guarantees; }
-    /// In a low window, the note about the level leaves its room to the kill points.
+    /// In a low window, the note about the level and the gaps between sections leave their room to the kill points.
     void setCompact(bool compact);
     void setPresenting(bool presenting);
     /// Whether the settings are those of an unchanged example.

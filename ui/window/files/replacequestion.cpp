@@ -11,7 +11,7 @@ namespace retrylab {
 
 ReplaceQuestion::ReplaceQuestion(const QStringList &replaced, const QStringList &stale, QWidget *parent) : QMessageBox(parent)
 {
-    constexpr qsizetype maxNames = 20;
+    constexpr qsizetype maxNames = 8;
     const QString folder = QDir::toNativeSeparators(QFileInfo((replaced + stale).constFirst()).absolutePath());
     QStringList paragraphs{tr("Export to %1?").arg(folder)}, details;
     const auto describe = [&](const QString &heading, const QStringList &paths) {

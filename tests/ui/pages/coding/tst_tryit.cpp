@@ -163,11 +163,11 @@ private Q_SLOTS:
         m_page->activateWindow();
         QVERIFY(QTest::qWaitForWindowActive(m_page.get()));
         editor()->setFocus();
-        const QSlider *position = pane().findChild<QSlider *>("tryPosition");
-        const int before = position->value();
+        const int before = editor()->marks().value(0).line;
         QTest::keyClick(editor(), Qt::Key_T, Qt::ControlModifier);
         settle();
-        QVERIFY(position->value() > before);
+        QVERIFY(before > 0);
+        QCOMPARE_NE(editor()->marks().value(0).line, before);
         QTest::keyClick(editor(), Qt::Key_K, Qt::ControlModifier);
         settle();
         QVERIFY2(title().startsWith("Process 1 was killed"), qPrintable(title()));

@@ -15,16 +15,16 @@ using namespace Qt::StringLiterals;
 namespace retrylab {
 
 PlaybackBar::PlaybackBar(PlaybackModel &playback, QSlider *slider)
-    : m_playback(playback), m_messages(new DeliveryBar), m_backToLive(new QPushButton),
-
-      m_resume(new QPushButton), m_slider(slider), m_controls(new QWidget), m_forward(new QAction(this)),
-      m_replay(new QAction(this))
+    : m_playback(playback), m_messages(new DeliveryBar), m_backToLive(new QPushButton), m_resume(new QPushButton),
+      m_slider(slider), m_controls(new QWidget), m_forward(new QAction(this)), m_replay(new QAction(this))
 {
     m_backToLive->setObjectName(u"backToLive"_s);
     m_resume->setObjectName(u"resume"_s);
     m_forward->setObjectName(u"stepForward"_s);
     m_replay->setObjectName(u"watchDeath"_s);
     reservePlace(*slider);
+    constexpr int leastSliderWidth = 80; // In a narrow window, the buttons lose their texts instead.
+    slider->setMinimumWidth(leastSliderWidth);
 
     auto *offers = new QHBoxLayout;
     offers->setAlignment(Qt::AlignLeft);
