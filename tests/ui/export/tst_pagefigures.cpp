@@ -285,6 +285,7 @@ private Q_SLOTS:
 
     SLOW void theTableOfSettingsIsNotHeadedByTheVerdictOfOne()
     {
+        openWindow({1366, 768});
         const FigureContent content = contentNamed("durability");
         const FigureDialog dialog(content, Scheme::Light);
         auto *commit = dialog.findChild<QCheckBox *>(figurePartId(FigurePart::Commit));

@@ -226,7 +226,7 @@ private Q_SLOTS:
         const HandIn handIn = handInBy("Ada", "x");
         const QByteArray html = reportFile({lessonWithText()}, handIn, ReportFormat::Html);
         QVERIFY(!readHandIn(QByteArray(html).replace("\"right\":false", "\"right\":true"), kPath)->isAsWritten);
-        QVERIFY(errorOf(QByteArray(html).replace("\"version\":1", "\"version\":7")).contains("newer"));
+        QVERIFY(errorOf(QByteArray(html).replace("\"version\":1", "\"version\":8")).contains("newer"));
         QVERIFY(errorOf(html.left(html.indexOf("\"sqlite\""))).contains(kPath));
         QVERIFY(errorOf("<html>Ada</html>").contains("contains no answers"));
         QVERIFY(errorOf({}).contains("empty"));
