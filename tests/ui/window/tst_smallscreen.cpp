@@ -153,6 +153,22 @@ private Q_SLOTS:
         inspectDialogs([this] { trigger("openFile"); });
     }
 
+    void aShortListOfKillPointsShowsTheHarmfulOne()
+    {
+        openPanel("showGuarantees");
+        chooseDesign(u"one-commit");
+        chooseFailure(Fault::Kind::PowerCut);
+        press("run");
+        settle();
+        const auto isInView = [this](int point) {
+            return killPoints().visibleRegion().contains(killPoints().pointCentre(point));
+        };
+        const int last = killPoints().itemCount() - 1;
+        QTRY_COMPARE(killPoints().noteText(last), verdictWord(Verdict::Lost));
+        QTRY_VERIFY(isInView(last) && isInView(killPoints().currentItem()));
+        QVERIFY(!isInView(0));
+    }
+
     SLOW void everyPageFits()
     {
         openPanel("showGuarantees");

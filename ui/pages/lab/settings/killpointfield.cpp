@@ -14,6 +14,9 @@
 #include <QScrollArea>
 #include <QScrollBar>
 
+#include <algorithm>
+#include <utility>
+
 using namespace Qt::StringLiterals;
 
 namespace retrylab {
@@ -27,6 +30,15 @@ public:
     QSize sizeHint() const override { return minimumSizeHint(); }
     QSize minimumSizeHint() const override { return {0, 4 * fontMetrics().height()}; }
 };
+
+/// Returns -1 if no outcome that is shown does harm.
+int firstHarmfulPoint(const QList<KillPointList::Result> &results)
+{
+    const auto found = std::ranges::find_if(results, [](const KillPointList::Result &result) {
+        return result.outcome && !result.awaitsPrediction && isBad(result.outcome->verdict);
+    });
+    return found == results.end() ? -1 : int(found - results.begin());
+}
 
 } // namespace
 
@@ -87,10 +99,15 @@ void KillPointField::showSettings()
     QMetaObject::invokeMethod(this, &KillPointField::revealKillPoint, Qt::QueuedConnection); // After the list has its new height.
 }
 
+/// Also shows the first point that does harm, if both fit. Otherwise a short list could look harmless.
 void KillPointField::revealKillPoint()
 {
+    const int line = fontMetrics().height();
+    const bool hasHarm = m_firstHarmfulPoint >= 0 && m_firstHarmfulPoint < m_list->itemCount();
+    if (hasHarm)
+        m_scroll->ensureVisible(0, m_list->pointCentre(m_firstHarmfulPoint).y(), 0, line);
     if (const int point = m_list->currentItem(); point >= 0)
-        m_scroll->ensureVisible(0, m_list->pointCentre(point).y(), 0, 2 * fontMetrics().height());
+        m_scroll->ensureVisible(0, m_list->pointCentre(point).y(), 0, hasHarm ? line / 2 : 2 * line);
 }
 
 /// A kill and a power cut always have a kill point, so that the run contains the crash that the control names.
@@ -129,6 +146,8 @@ void KillPointField::showOutcomes()
         }
     }
     m_list->setResults(results);
+    if (const int point = firstHarmfulPoint(results); std::exchange(m_firstHarmfulPoint, point) != point && point >= 0)
+        revealKillPoint();
 
     QString caption;
     switch (m_outcomes.visibility()) {

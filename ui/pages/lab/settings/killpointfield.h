@@ -46,6 +46,7 @@ private:
     QScrollArea *m_scroll;
     TargetButton *m_target;
     Experiment m_lastWithCrash; ///< Its kill point returns when the user leaves "None".
+    int m_firstHarmfulPoint = -1;
 };
 
 } // namespace retrylab
