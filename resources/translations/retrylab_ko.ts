@@ -5355,7 +5355,7 @@
     </message>
     <message>
         <source>Task solved</source>
-        <translation>문제 해결</translation>
+        <translation>해결함</translation>
     </message>
     <message>
         <source>No graded answers</source>
@@ -6599,7 +6599,7 @@
     </message>
     <message>
         <source>Any solution passes. Injecting a fault or interrupting a worker counts as a decision. Other moves are free.</source>
-        <translation>어떻게 풀어도 통과합니다. 장애를 주입하거나 worker의 진행을 끊는 조작만 개입으로 셉니다.</translation>
+        <translation>목표만 이루면 통과합니다. 장애를 주입하거나 worker의 진행을 끊는 조작만 개입으로 셉니다.</translation>
     </message>
     <message>
         <source>(★ for at most %1)</source>
@@ -7857,7 +7857,7 @@
     </message>
     <message>
         <source>A request with another key</source>
-        <translation>키가 다른 요청을 받으면</translation>
+        <translation>다른 키로 요청하면</translation>
     </message>
     <message>
         <source>A crash during line %1</source>
@@ -10223,7 +10223,7 @@
     </message>
     <message>
         <source>Allowed retries are unsafe from %1 on.</source>
-        <translation>허용된 재시도가 %1부터 안전하지 않습니다.</translation>
+        <translation>%1 이후의 재시도는 허용되지만 안전하지 않습니다.</translation>
     </message>
     <message>
         <source>A retry after %1 is safe, but a later one is not.</source>
@@ -14614,8 +14614,8 @@
         <translation>이전 버전: %1 %2</translation>
     </message>
     <message>
-        <source>Edit the code, then press F5 to test it.</source>
-        <translation>코드를 고친 뒤 F5를 눌러 테스트하세요.</translation>
+        <source>Edit the code, then press F5 or Ctrl+R to test it.</source>
+        <translation>코드를 고친 뒤 F5나 Ctrl+R을 눌러 테스트하세요.</translation>
     </message>
     <message>
         <source>Test my program</source>

@@ -492,7 +492,7 @@ CodingHeadline CodingPage::headline() const
                 state.isEdited ? tr("The code has changed. Press F5 to test it.") : tr("Press F5 to start it again.")};
     if (state.stage)
         return {stageText(*state.stage).goal,
-                stagePosition(*state.stage) + u' ' + tr("Edit the code, then press F5 to test it.")};
+                stagePosition(*state.stage) + u' ' + tr("Edit the code, then press F5 or Ctrl+R to test it.")};
     return {tr("Test my program"), state.message.isEmpty() ? trustWarning() : state.message};
 }
 
