@@ -3,6 +3,8 @@
 #include "views/durability/commitpicture.h"
 #include "views/durability/pagetilesview.h"
 
+#include <QHideEvent>
+
 namespace retrylab {
 
 CommitSlide::CommitSlide(const QString &workerProgram) : m_source(workerProgram), m_picture(new CommitPicture)
