@@ -40,14 +40,30 @@ bool hasNativeLock(const QString &path)
     return file.open(QIODevice::ReadOnly) && flock(file.handle(), LOCK_SH | LOCK_NB) != 0 && errno == EWOULDBLOCK;
 }
 
+bool isOldLock(const QLockFile &lock)
+{
+    const QFileInfo file(lock.fileName());
+    return file.exists() && qAbs(file.lastModified().msecsTo(QDateTime::currentDateTime())) >= lock.staleLockTime();
+}
+
+/// Without file locks, newer versions of Qt would take over an old lock even if its owner is running.
+bool tryLockOnce(QLockFile &lock)
+{
+    const int staleMs = lock.staleLockTime();
+    if (isOldLock(lock) && !supportsDatabaseLocks(lock.fileName()))
+        lock.setStaleLockTime(0); // The age no longer counts.
+    const bool isLocked = lock.tryLock(0);
+    lock.setStaleLockTime(staleMs);
+    return isLocked;
+}
+
 bool isStaleLock(const QLockFile &lock)
 {
     const QFileInfo file(lock.fileName());
     qint64 processId = 0;
     QString host, program;
     const bool isLocal = lock.getLockInfo(&processId, &host, &program) && host == QSysInfo::machineHostName();
-    const qint64 ageMs = qAbs(file.lastModified().msecsTo(QDateTime::currentDateTime()));
-    const bool isAbandoned = isLocal ? !isLockOwnerRunning(processId, program) : ageMs >= lock.staleLockTime();
+    const bool isAbandoned = isLocal ? !isLockOwnerRunning(processId, program) : isOldLock(lock);
     return isAbandoned && file.isFile() && !hasNativeLock(lock.fileName());
 }
 
@@ -69,7 +85,7 @@ bool tryLockFile(QLockFile &lock, int waitMs)
     const QDeadlineTimer deadline(waitMs, Qt::PreciseTimer);
     for (;;) {
         const bool isLastAttempt = deadline.hasExpired();
-        if (lock.tryLock(0))
+        if (tryLockOnce(lock))
             return true;
         if (lock.error() != QLockFile::LockFailedError)
             return false;
