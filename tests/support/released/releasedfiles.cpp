@@ -26,7 +26,7 @@ void addStoredFileRows(const QString &folder, const QString &format)
     QTest::addColumn<int>("version");
     for (const StoredFile &file : storedFiles(folder)) {
         if (file.format == format)
-            QTest::newRow(qPrintable(QFileInfo(file.path).fileName())) << file.path << file.version;
+            QTest::newRow(qPrintable(file.path.section(u'/', -2))) << file.path << file.version;
     }
 }
 

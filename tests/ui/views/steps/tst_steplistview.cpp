@@ -120,7 +120,8 @@ private Q_SLOTS:
     void boxesAndMarksHaveTheFiguresColours()
     {
         for (const Scheme scheme : {Scheme::Light, Scheme::Dark}) {
-            const Colors &colors = FigureLook(scheme).colors();
+            const FigureLook look(scheme);
+            const Colors &colors = look.colors();
             const Figure figure = figureOf(fileOperations(), scheme);
             const QImage image = figureImage(figure, 1);
             const Boxes boxes = textsOf(figure);
