@@ -1,5 +1,7 @@
 #include "simulation/worker/workertemplate.h"
 
+#include "support/platform/boundprocess.h"
+
 #include <QCoreApplication>
 
 #ifdef Q_OS_LINUX
@@ -53,6 +55,7 @@ WorkerTemplate::WorkerTemplate(const QString &program)
     environment.insert(QStringLiteral("LD_BIND_NOW"), QStringLiteral("1")); // Else each worker would look functions up anew.
     m_process.setProcessEnvironment(environment);
     m_process.setChildProcessModifier([input = ends[1]] { dup2(input, STDIN_FILENO); });
+    avoidFork(m_process);
     // A template says nothing: this is a worker of another version, or no worker at all.
     QObject::connect(&m_process, &QProcess::readyReadStandardOutput, &m_process, &QProcess::kill);
     m_process.start();

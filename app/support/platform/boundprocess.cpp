@@ -91,6 +91,7 @@ Result<> BoundProcess::launchAsync(const QString &program, const QStringList &ar
             m_beforeExec();
     });
 #endif
+    avoidFork(*this);
     bindToThisProcess(*this);
     errno = 0;
     start(program, arguments);
@@ -124,6 +125,13 @@ void BoundProcess::killAndWait()
         kill();
         waitForFinished(-1);
     }
+}
+
+void avoidFork([[maybe_unused]] QProcess &process)
+{
+#if defined(Q_OS_UNIX) && QT_VERSION >= QT_VERSION_CHECK(6, 6, 0)
+    process.setUnixProcessParameters(QProcess::UnixProcessFlag::UseVFork);
+#endif
 }
 
 bool startIndependentProcess(const QString &program, const QStringList &arguments)

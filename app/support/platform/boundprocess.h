@@ -35,6 +35,10 @@ private:
     [[maybe_unused]] std::array<int, 2> m_lifeline{-1, -1};
 };
 
+/// For a process with a child modifier, which must then only make system calls. Newer versions of Qt would call fork() for it,
+/// and that child waits for the app before it runs the modifier, for ever if the app is killed just then.
+void avoidFork(QProcess &process);
+
 /// Starts a program of the user's, which survives the app and Ctrl+C in its terminal. Blocks until it runs.
 bool startIndependentProcess(const QString &program, const QStringList &arguments);
 
