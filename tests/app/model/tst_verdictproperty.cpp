@@ -154,7 +154,7 @@ private Q_SLOTS:
                                    "No fault was tested",
                                    "Repaired afterwards",
                                    "The record was deleted",
-                                   "The fault was not tested",
+                                   "Not tested: nothing crashed at the kill point",
                                    "No result for the client"};
         for (int seed = 1; !m_titles.contains(titles); ++seed) {
             QVERIFY(seed <= 1000);
