@@ -182,7 +182,7 @@ MEASUREMENTS = (
     (start, 31, {"start": "Start, until every panel is painted"}),
     (kill, 31, {"kill": "Three kills, each with a retry"}),
     (traffic, 5, {"traffic": "1,000 requests with kills, in the window", "frame": "Its frame time, 99th percentile"}),
-    (million, 5, {"open": "Opening a million jobs", "refresh": "Refreshing them at 2,000 commits a second"}),
+    (million, 15, {"open": "Opening a million jobs", "refresh": "Refreshing them at 2,000 commits a second"}),
     (attack, 5, {"attack": "Every kill and race of `outbox`"}),
     (guarantees, 3, {"guarantees": "The guarantees of the main designs"}),
     (functools.partial(check, "handler", "resources/program-template/submit.py"), 3, {"handler": "Checking a correct handler"}),
