@@ -177,8 +177,10 @@ int windowCommand(const Invocation &call, const Options &options)
         if (!announce) {
             if (file.isEmpty())
                 window.openLastFile(LabFiles::lastOrAsked(&window));
+            else if (isInteractive)
+                window.openAny(file, true);
             else
-                isInteractive ? window.openAny(file, true) : window.openGiven(file); // A picture is always of the Lab.
+                window.openGiven(file); // A picture is always of the Lab.
             if (isInteractive)
                 window.startRecovery(recoveryRoots());
             return;

@@ -3,6 +3,7 @@
 #include "cli/handlers.h"
 #include "cli/textlayout.h"
 #include "model/design/designfile.h"
+#include "support/base/sorting.h"
 #include "support/files/atomicwrite.h"
 #include "support/i18n/contexts.h"
 
@@ -74,7 +75,7 @@ std::pair<QString, QString> definitionOf(const Option &option)
 Definitions optionsOf(const CommandSpec &command, Option::Listing listing)
 {
     QList<Option> options = command.options;
-    std::stable_partition(options.begin(), options.end(), [](const Option &option) { return option.isPositional(); });
+    moveToFront(options, [](const Option &option) { return option.isPositional(); });
     Definitions definitions;
     for (const Option &option : std::as_const(options)) {
         if (option.listing == listing)

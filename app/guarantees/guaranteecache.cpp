@@ -1,5 +1,7 @@
 #include "guarantees/guaranteecache.h"
 
+#include "support/base/sorting.h"
+
 #include <algorithm>
 
 namespace retrylab {
@@ -65,7 +67,7 @@ QList<GuaranteeCheck> GuaranteeCache::fill(GuaranteeTable &table) const
         }
     }
     for (QList<GuaranteeCheck> *checks : {&forCells, &forCures})
-        std::ranges::stable_sort(*checks, {}, &GuaranteeCheck::kind);
+        stableSortBy(*checks, &GuaranteeCheck::kind);
     return forCells + forCures;
 }
 

@@ -1,5 +1,7 @@
 #include "trace/tracewriter.h"
 
+#include "support/base/sorting.h"
+
 #include <algorithm>
 #include <tuple>
 #include <utility>
@@ -71,7 +73,7 @@ void TraceWriter::endAllBars()
 RunTrace TraceWriter::finish() const
 {
     RunTrace trace = m_trace;
-    std::ranges::sort(trace.lanes, {}, laneOrder);
+    stableSortBy(trace.lanes, laneOrder);
     QList<int> moved;
     for (const TraceLane &lane : m_trace.lanes)
         moved << int(std::ranges::find(trace.lanes, laneOrder(lane), laneOrder) - trace.lanes.begin());

@@ -4,8 +4,8 @@
 #include "export/figurename.h"
 #include "export/pairtext.h"
 #include "support/base/errorhistory.h"
-#include "widgets/windowsize.h"
 #include "support/i18n/contexts.h"
+#include "widgets/windowsize.h"
 
 #include <QCheckBox>
 #include <QClipboard>

@@ -1,5 +1,6 @@
 #include "export/shownpart.h"
 
+#include "support/base/sorting.h"
 #include "views/durability/pagetilesview.h"
 #include "views/durability/settingsgrid.h"
 #include "pages/course/courselist.h"
@@ -53,7 +54,7 @@ QList<QWidget *> shownPartsOf(const QWidget &window)
         return !widget->isVisible() || widget->size().isEmpty() || widget->window() != &window || !isCopyablePart(widget) ||
                partContaining(widget->parentWidget());
     });
-    std::ranges::sort(parts, {}, [&window](const QWidget *part) {
+    stableSortBy(parts, [&window](const QWidget *part) {
         const QPoint corner = part->mapTo(&window, QPoint());
         return std::tuple(isWidgetOf<TablePanel>(part), corner.y(), corner.x());
     });

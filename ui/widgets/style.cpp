@@ -5,9 +5,9 @@
 #include <QAbstractButton>
 #include <QFrame>
 #include <QPainter>
+#include <QPlainTextEdit>
 #include <QStyleFactory>
 #include <QStyleOption>
-#include <QPlainTextEdit>
 
 #include <cmath>
 

@@ -2,13 +2,13 @@
 
 #include "pages/lab/labview.h"
 #include "pages/lab/state/labdriver.h"
+#include "session/runkeys.h"
 #include "widgets/savednumber.h"
 #include "widgets/style.h"
 #include "widgets/theme.h"
 #include "window/messagebar.h"
 #include "window/runbar.h"
 #include "window/speedmenu.h"
-#include "session/runkeys.h"
 
 #include <QAction>
 #include <QFileInfo>

@@ -7,6 +7,7 @@
 #include "classroom/results/ziparchive.h"
 #include "handlers/assignments/assignments.h"
 #include "model/design/request.h"
+#include "support/base/sorting.h"
 #include "support/i18n/contexts.h"
 
 #include <QCryptographicHash>
@@ -331,7 +332,7 @@ QList<Submission> withUniqueNames(const QMap<QString, StudentUploads> &students)
             submissions.last().ambiguous = Submission::AmbiguousHandIn{student.handIn.file,
                                                                        student.handIn.saved == std::ranges::max(times)};
     }
-    std::sort(submissions.begin(), submissions.end(), [](const Submission &a, const Submission &b) {
+    stableSort(submissions, [](const Submission &a, const Submission &b) {
         return std::tuple(a.student.toCaseFolded(), a.student) < std::tuple(b.student.toCaseFolded(), b.student);
     });
     return submissions;

@@ -4,6 +4,7 @@
 #include "classroom/results/ziparchive.h"
 #include "classroom/results/ziplayout.h"
 #include "course/progress/handinfile.h"
+#include "support/base/sorting.h"
 #include "support/files/textfile.h"
 #include "support/i18n/contexts.h"
 
@@ -146,7 +147,7 @@ public:
             return classFileError(LessonText::tr("The answers exceed the limit of %1 MB in total. Collect fewer files at a time.")
                                       .arg(kClassDataLimit / kClassMegabyte));
         }
-        std::stable_sort(m_files.begin(), m_files.end(), [](const ClassFile &a, const ClassFile &b) { return a.path < b.path; });
+        stableSort(m_files, [](const ClassFile &a, const ClassFile &b) { return a.path < b.path; });
         QStringList paths;
         for (const ClassFile &file : std::as_const(m_files))
             paths << file.path;
@@ -212,7 +213,7 @@ private:
             folderNames << folder.name;
         m_folders += decodeFileNames(folderNames, FileNameOrigin::Folder);
         m_left.files -= files.size();
-        std::sort(files.begin(), files.end(), [](const Item &a, const Item &b) { return a.path < b.path; });
+        stableSort(files, [](const Item &a, const Item &b) { return a.path < b.path; });
         QList<QByteArray> encoded;
         for (const Item &file : std::as_const(files))
             encoded << file.name;

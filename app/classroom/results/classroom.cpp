@@ -6,6 +6,7 @@
 #include "course/lessons/grading.h"
 #include "course/lessons/markdown.h"
 #include "course/progress/handinfile.h"
+#include "support/base/sorting.h"
 #include "support/i18n/contexts.h"
 #include "support/i18n/language.h"
 
@@ -52,8 +53,7 @@ Classroom Classroom::withoutNames() const
 {
     Classroom anonymous = *this;
     // Sort by hash, so that the order reveals neither the names nor who submitted first.
-    std::sort(anonymous.learners.begin(), anonymous.learners.end(),
-              [](const Learner &a, const Learner &b) { return qHash(a.file) < qHash(b.file); });
+    stableSort(anonymous.learners, [](const Learner &a, const Learner &b) { return qHash(a.file) < qHash(b.file); });
     int number = 0;
     for (Learner &learner : anonymous.learners) {
         learner.name = LessonText::tr("learner %1").arg(++number);
@@ -169,7 +169,7 @@ QList<ClassAnswers> answersOf(const Classroom &classroom, const QList<Lesson> &l
                 all.found = it.key();
             }
         }
-        std::sort(all.given.begin(), all.given.end(), [](const ClassAnswers::Given &a, const ClassAnswers::Given &b) {
+        stableSort(all.given, [](const ClassAnswers::Given &a, const ClassAnswers::Given &b) {
             return a.learners != b.learners ? a.learners > b.learners : a.answer < b.answer;
         });
         ordered.append(all);

@@ -2,6 +2,7 @@
 
 #include "classroom/results/ziparchive.h"
 #include "course/lessons/tasks.h"
+#include "support/base/sorting.h"
 #include "support/i18n/contexts.h"
 
 #include <QCollator>
@@ -315,7 +316,7 @@ void identifyLearners(Classroom &classroom, const QList<Lesson> &lessons)
     QList<RosterEntry> entries;
     for (const Classroom::Learner &learner : std::as_const(classroom.learners))
         entries << rosterEntryOf(learner);
-    std::stable_sort(entries.begin(), entries.end(), [](const RosterEntry &a, const RosterEntry &b) {
+    stableSort(entries, [](const RosterEntry &a, const RosterEntry &b) {
         if (a.answers != b.answers)
             return a.answers > b.answers;
         if (a.learner.handIn.at != b.learner.handIn.at)
@@ -332,9 +333,8 @@ void identifyLearners(Classroom &classroom, const QList<Lesson> &lessons)
         classroom.learners << entry.learner;
     QCollator order;
     order.setNumericMode(true);
-    std::stable_sort(
-        classroom.learners.begin(), classroom.learners.end(),
-        [&order](const Classroom::Learner &a, const Classroom::Learner &b) { return order.compare(a.name, b.name) < 0; });
+    stableSort(classroom.learners,
+               [&order](const Classroom::Learner &a, const Classroom::Learner &b) { return order.compare(a.name, b.name) < 0; });
 }
 
 } // namespace retrylab

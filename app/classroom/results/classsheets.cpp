@@ -3,6 +3,7 @@
 #include "course/lessons/course.h"
 #include "course/progress/coursestatus.h"
 #include "course/progress/score.h"
+#include "support/base/sorting.h"
 #include "support/i18n/contexts.h"
 #include "support/i18n/language.h"
 
@@ -134,7 +135,7 @@ Sheet answersSheet(const Classroom &classroom, const QList<Lesson> &lessons)
     for (const Classroom::Learner &learner : classroom.learners) {
         const auto &all = learner.handIn.progress.lessons;
         QStringList order = all.keys();
-        std::stable_sort(order.begin(), order.end(), [&](const QString &a, const QString &b) {
+        stableSort(order, [&](const QString &a, const QString &b) {
             return positions.value(a, lessons.size()) < positions.value(b, lessons.size());
         });
         for (const QString &id : std::as_const(order)) {

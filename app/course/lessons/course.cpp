@@ -1,5 +1,6 @@
 #include "course/lessons/course.h"
 
+#include "support/base/sorting.h"
 #include "support/i18n/contexts.h"
 #include "support/i18n/language.h"
 
@@ -166,8 +167,7 @@ const Course &builtInCourse()
 QList<Lesson> inCourseOrder(QList<Lesson> lessons)
 {
     static const QStringList order = builtInCourse().order();
-    std::stable_sort(lessons.begin(), lessons.end(),
-                     [](const Lesson &a, const Lesson &b) { return order.indexOf(a.id) < order.indexOf(b.id); });
+    stableSort(lessons, [](const Lesson &a, const Lesson &b) { return order.indexOf(a.id) < order.indexOf(b.id); });
     return lessons;
 }
 

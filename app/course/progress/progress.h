@@ -12,8 +12,9 @@ namespace retrylab {
 class JsonFields;
 
 /// 2 added "first"; 3 added "drafts" and "written"; 4 added "activity"; 5 added "handler"; 6 added the other
-/// assignments; 7 added warnings. The last three are written only when they are needed.
-inline constexpr int kProgressFormat = 8, kProgressFormatWithWarnings = 7, kProgressFormatWithAssignments = 6, kProgressFormatWithHandler = 5;
+/// assignments; 7 added warnings; 8 added the warning "wall-clock-deadline". The last four are written only when they are needed.
+inline constexpr int kProgressFormat = 8, kProgressFormatWithWarnings = 7, kProgressFormatWithAssignments = 6,
+                     kProgressFormatWithHandler = 5;
 inline constexpr qint64 kMaxProgressBytes = 10'000'000;
 inline constexpr qsizetype kMaxProgressLessons = 2'000, kMaxAnswersPerLesson = 100;
 /// In UTF-16 code units. Longer answers are truncated when they are recorded.

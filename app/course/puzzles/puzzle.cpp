@@ -1,6 +1,7 @@
 #include "course/puzzles/puzzle.h"
 
 #include "course/lessons/tasks.h"
+#include "support/base/sorting.h"
 
 #include <algorithm>
 #include <functional>
@@ -91,7 +92,7 @@ QList<PuzzleOffer> Puzzle::offers(const PuzzleState &state, const QList<Choice> 
                 offer.decision.reset();
         }
     }
-    std::stable_partition(all.begin(), all.end(), std::not_fn(isDecision));
+    moveToFront(all, std::not_fn(isDecision));
 
     if (state.moves.isEmpty())
         all.append({{Kind::AddClient}, FaultKind::Clients});

@@ -1,6 +1,7 @@
 #include "handlers/checks/assignment.h"
 
 #include "handlers/checks/historyplanner.h"
+#include "support/base/sorting.h"
 
 #include <algorithm>
 
@@ -23,8 +24,7 @@ QList<ProgramCheck> Assignment::checksInRunOrder() const
     if (!all.isEmpty())
         return all;
     all = checks();
-    std::stable_partition(all.begin(), all.end(),
-                          [](ProgramCheck check) { return check <= Replay || check == OtherPayload || check == Kill; });
+    moveToFront(all, [](ProgramCheck check) { return check <= Replay || check == OtherPayload || check == Kill; });
     return all;
 }
 

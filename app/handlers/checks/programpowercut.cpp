@@ -3,6 +3,7 @@
 #include "handlers/files/disktrace.h"
 #include "handlers/tracing/tracerecorder.h"
 #include "storage/durability/exploration.h"
+#include "support/base/sorting.h"
 
 #include <algorithm>
 #include <tuple>
@@ -86,7 +87,7 @@ PowerCuts simulatePowerCuts(const ObservedRun &run, const QList<TraceEntry> &ent
         const QList<Counts> known = countsAfterKills(run, classes, afterReply ? answer.end : 0);
         QList<OutcomeClass> outcomes = exploreCuts(operations, afterReply).classes;
         // Report missing rows before corruption, because they are easier to understand.
-        std::stable_sort(outcomes.begin(), outcomes.end(), [](const OutcomeClass &a, const OutcomeClass &b) {
+        stableSort(outcomes, [](const OutcomeClass &a, const OutcomeClass &b) {
             const auto rank = [](const PowerCutOutcome &one) {
                 return std::tuple(one.kind == OutcomeKind::Corrupt, one.counts.jobs, one.counts.records);
             };

@@ -1,6 +1,7 @@
 #include "handlers/checks/specification.h"
 
 #include "handlers/checks/textvariants.h"
+#include "support/base/sorting.h"
 
 #include <algorithm>
 #include <utility>
@@ -80,8 +81,7 @@ std::optional<Violation> Specification::applySubmits(QList<Exchange> exchanges, 
         const bool isRewritten = std::exchange(exchange->request, operation) != operation;
         exchange = isRewritten && isConflict(*exchange) ? exchanges.erase(exchange) : exchange + 1;
     }
-    std::stable_sort(exchanges.begin(), exchanges.end(),
-                     [](const Exchange &a, const Exchange &b) { return linearisationRank(a) < linearisationRank(b); });
+    stableSort(exchanges, [](const Exchange &a, const Exchange &b) { return linearisationRank(a) < linearisationRank(b); });
     for (const Exchange &exchange : std::as_const(exchanges)) {
         const Request &request = exchange.request;
         const std::optional<Reply> &reply = exchange.reply;

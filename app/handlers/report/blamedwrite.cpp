@@ -1,6 +1,7 @@
 #include "handlers/report/blamedwrite.h"
 
 #include "handlers/report/playback.h"
+#include "support/base/sorting.h"
 
 #include <algorithm>
 
@@ -32,7 +33,7 @@ QList<TraceEntry> callsAndCommittedWrites(const ProgramRun &run)
     if (run.end.reason == ProgramEnd::Reason::Killed && !isInTransaction && !pending.isEmpty() &&
         run.end.trace.constLast().kind == TraceEntry::Kind::FileOperation)
         all += pending;
-    std::ranges::sort(all, {}, &TraceEntry::order);
+    stableSortBy(all, &TraceEntry::order);
     return all;
 }
 

@@ -1,5 +1,6 @@
 #include "model/design/builtin.h"
 
+#include "support/base/sorting.h"
 #include "support/i18n/contexts.h"
 
 #include <algorithm>
@@ -278,7 +279,7 @@ const QList<Design> &builtInDesigns()
 {
     static const QList<Design> designs = [] {
         QList<DesignRow> rows = designRows();
-        std::ranges::stable_sort(rows, {}, &DesignRow::group);
+        stableSortBy(rows, &DesignRow::group);
         return designsOfRows(rows);
     }();
     return designs;

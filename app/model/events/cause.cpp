@@ -1,5 +1,7 @@
 #include "model/events/cause.h"
 
+#include "support/base/sorting.h"
+
 #include <algorithm>
 
 namespace retrylab {
@@ -34,7 +36,7 @@ QList<CauseCount> CauseTotals::counts(std::optional<Verdict> harm) const
         if (counts.constLast().isAlternative == isAlternative) // No effect is counted twice among the main causes.
             counts.last().count += *entry;
     }
-    std::ranges::stable_sort(counts, {}, [](const CauseCount &one) { return std::pair(one.isAlternative, -one.count); });
+    stableSortBy(counts, [](const CauseCount &one) { return std::pair(one.isAlternative, -one.count); });
     return counts;
 }
 

@@ -1,5 +1,7 @@
 #include "model/history/safeguards.h"
 
+#include "support/base/sorting.h"
+
 #include <algorithm>
 
 namespace retrylab {
@@ -86,7 +88,7 @@ QList<Safeguard> safeguardsOf(const Assessment &run, int request)
         if (const auto kind = safeguardOfInterruption(history, index))
             safeguards.append({*kind, index, attempt.interruptedAt});
     }
-    std::ranges::stable_sort(safeguards, {}, &Safeguard::event);
+    stableSortBy(safeguards, &Safeguard::event);
     return safeguards;
 }
 

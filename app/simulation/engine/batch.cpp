@@ -1,6 +1,7 @@
 #include "simulation/engine/batch.h"
 
-#include <algorithm>
+#include "support/base/sorting.h"
+
 #include <limits>
 #include <numeric>
 
@@ -16,7 +17,7 @@ std::vector<int> orderOf(const QList<Case> &cases)
     };
     std::vector<int> order(std::size_t(cases.size()));
     std::iota(order.begin(), order.end(), 0);
-    std::stable_sort(order.begin(), order.end(), [&](int a, int b) { return gapOf(a) < gapOf(b); });
+    stableSort(order, [&](int a, int b) { return gapOf(a) < gapOf(b); });
     return order;
 }
 

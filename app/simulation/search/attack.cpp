@@ -2,6 +2,7 @@
 
 #include "model/experiment/experimentfields.h"
 #include "simulation/search/finalretries.h"
+#include "support/base/sorting.h"
 
 #include <QCoreApplication>
 #include <QLocale>
@@ -133,7 +134,7 @@ void sortWeaknesses(QList<Weakness> &weaknesses)
         const FaultPlace &place = one.shortest.recording.experiment.fault.place;
         return std::tuple(one.verdict == Verdict::Half, one.kind, bool(place), one.shortest.turns.size(), place.step(), place.relayStep(), one.verdict);
     };
-    std::stable_sort(weaknesses.begin(), weaknesses.end(), [&rank](const Weakness &a, const Weakness &b) { return rank(a) < rank(b); });
+    stableSort(weaknesses, [&rank](const Weakness &a, const Weakness &b) { return rank(a) < rank(b); });
 }
 
 static QString injectedFaultLabel(const Weakness &weakness)

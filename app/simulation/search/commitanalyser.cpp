@@ -2,6 +2,7 @@
 
 #include "storage/durability/workload.h"
 #include "storage/labfile/scratchfolder.h"
+#include "support/base/sorting.h"
 
 #include <QEventLoop>
 #include <QFileInfo>
@@ -57,7 +58,7 @@ CommitAnalyser::CommitAnalyser(const FileSettings &settings, const QString &fold
                                return finish(*problem);
                            findLabPlaces(result.end);
                            for (AnalysedCut &cut : m_analysis.cuts)
-                               std::ranges::sort(cut.outcomes, comesFirst);
+                               stableSort(cut.outcomes, comesFirst);
                            finish(m_analysis);
                        }});
 }
@@ -94,7 +95,7 @@ void CommitAnalyser::examine(AnalysedCut &cut, Cut moment, const Trace &trace, c
     cut.disk = reader.onDiskAt(moment);
     Exploration found = explore(trace, {moment}, {.statesPerCut = kRandomStatesPerCommitCut, .stop = stop, .progress = {}});
     cut.isSampled = !found.exhaustive();
-    std::ranges::stable_sort(found.classes, {}, [](const OutcomeClass &one) { return one.story.surprise; });
+    stableSortBy(found.classes, [](const OutcomeClass &one) { return one.story.surprise; });
     for (const OutcomeClass &one : std::as_const(found.classes)) {
         const std::optional<Counts> rows = recoveredRows(one.outcome);
         if (std::ranges::find(cut.outcomes, rows, &CommitOutcome::rows) != cut.outcomes.end())

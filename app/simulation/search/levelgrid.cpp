@@ -3,6 +3,7 @@
 #include "model/history/safety.h"
 #include "simulation/search/sweepsettings.h"
 #include "storage/durability/workload.h"
+#include "support/base/sorting.h"
 
 #include <QCoreApplication>
 #include <QEventLoop>
@@ -40,7 +41,7 @@ void mergeIntoCell(LevelGrid::Cell &cell, const Experiment &experiment, const Mo
         if (!cell.verdicts.contains(verdict))
             cell.verdicts.append(verdict);
     }
-    std::ranges::stable_sort(cell.verdicts, [](Verdict one, Verdict other) { return worse(other, one) != other; });
+    stableSort(cell.verdicts, [](Verdict one, Verdict other) { return worse(other, one) != other; });
 }
 
 /// The places inside the steps of the workers' first attempts.

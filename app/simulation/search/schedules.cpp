@@ -1,5 +1,7 @@
 #include "simulation/search/schedules.h"
 
+#include "support/base/sorting.h"
+
 #include <QCoreApplication>
 #include <QCryptographicHash>
 
@@ -479,11 +481,11 @@ ScheduleReport ScheduleSearch::report() const
     for (auto it = counts.cbegin(); it != counts.cend(); ++it) {
         const auto &[verdict, busy, deadlock] = it.key();
         QList<Counts> left = it->left;
-        std::sort(left.begin(), left.end(), [](const Counts &a, const Counts &b) { return std::tie(a.jobs, a.records) < std::tie(b.jobs, b.records); });
+        stableSort(left, [](const Counts &a, const Counts &b) { return std::tie(a.jobs, a.records) < std::tie(b.jobs, b.records); });
         report.classes.append({verdict, busy, deadlock, it->count, left, examples.value(it.key()).rest});
         report.schedules += it->count;
     }
-    std::stable_sort(report.classes.begin(), report.classes.end(), [](const ScheduleClass &a, const ScheduleClass &b) {
+    stableSort(report.classes, [](const ScheduleClass &a, const ScheduleClass &b) {
         return a.verdict != b.verdict && worse(a.verdict, b.verdict) == a.verdict;
     });
     return report;

@@ -3,6 +3,7 @@
 #include "storage/durability/memoryvfs.h"
 #include "storage/durability/statememo.h"
 #include "storage/durability/statespace.h"
+#include "support/base/sorting.h"
 #include "support/i18n/contexts.h"
 
 #include <QLocale>
@@ -45,8 +46,7 @@ public:
         m_result.cancelled = m_options.stop.stop_requested();
         m_result.forgot = m_known.isFull() || m_counted.isFull();
         m_result.peakMemoBytes = m_known.bytes() + m_counted.bytes();
-        std::stable_sort(m_result.classes.begin(), m_result.classes.end(),
-                         [](const OutcomeClass &a, const OutcomeClass &b) { return a.states > b.states; });
+        stableSort(m_result.classes, [](const OutcomeClass &a, const OutcomeClass &b) { return a.states > b.states; });
         return std::move(m_result);
     }
 

@@ -5,9 +5,9 @@
 #include "views/durability/commitpicture.h"
 #include "views/durability/layersview.h"
 #include "views/durability/levelgridview.h"
+#include "views/durability/pagetilesview.h"
 #include "views/durability/settingsgrid.h"
 #include "widgets/printing.h"
-#include "views/durability/pagetilesview.h"
 
 #include <algorithm>
 

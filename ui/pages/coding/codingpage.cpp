@@ -25,9 +25,9 @@
 #include <QEvent>
 #include <QFileInfo>
 #include <QKeyEvent>
+#include <QShortcut>
 #include <QSplitter>
 #include <QStackedWidget>
-#include <QShortcut>
 
 #include <algorithm>
 #include <tuple>

@@ -1,8 +1,10 @@
 #include "pages/course/lessonstage.h"
 
 #include "model/history/safety.h"
+#include "model/history/testedcauses.h"
 #include "narration/powercuttext.h"
 #include "narration/stepbranch.h"
+#include "narration/whytopics.h"
 #include "views/durability/commitpicture.h"
 #include "views/durability/layersview.h"
 #include "views/explanation/whypanel.h"
@@ -14,8 +16,6 @@
 #include "widgets/style.h"
 #include "widgets/taborder.h"
 #include "widgets/textwidgets.h"
-#include "model/history/testedcauses.h"
-#include "narration/whytopics.h"
 
 #include <QEvent>
 #include <QHBoxLayout>

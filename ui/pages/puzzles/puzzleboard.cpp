@@ -1,9 +1,9 @@
 #include "pages/puzzles/puzzleboard.h"
 
+#include "support/i18n/contexts.h"
 #include "views/questions/questionbox.h"
 #include "widgets/card.h"
 #include "widgets/theme.h"
-#include "support/i18n/contexts.h"
 
 #include <QBoxLayout>
 #include <QLabel>

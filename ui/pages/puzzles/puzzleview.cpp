@@ -2,6 +2,7 @@
 
 #include "course/lessons/markdown.h"
 #include "course/lessons/tasks.h"
+#include "course/puzzles/puzzlelimits.h"
 #include "course/puzzles/puzzlestatus.h"
 #include "pages/puzzles/puzzleboard.h"
 #include "pages/puzzles/puzzlecolumn.h"
@@ -13,7 +14,6 @@
 #include "widgets/screenreader.h"
 #include "widgets/style.h"
 #include "widgets/textwidgets.h"
-#include "course/puzzles/puzzlelimits.h"
 
 #include <QApplication>
 #include <QBoxLayout>

@@ -1,8 +1,8 @@
 #include "window/help/helpwindow.h"
 
+#include "widgets/windowsize.h"
 #include "window/help/manual.h"
 #include "window/help/manualview.h"
-#include "widgets/windowsize.h"
 
 #include <QAction>
 #include <QEvent>

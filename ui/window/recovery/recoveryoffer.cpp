@@ -2,6 +2,7 @@
 
 #include "model/design/request.h"
 #include "session/backgroundtask.h"
+#include "support/base/sorting.h"
 #include "window/recovery/recoverycopy.h"
 
 #include <QAction>
@@ -13,7 +14,6 @@
 #include <QMessageBox>
 #include <QPushButton>
 
-#include <algorithm>
 #include <utility>
 
 using namespace Qt::StringLiterals;
@@ -46,7 +46,7 @@ RecoveryOffer::Claim RecoveryOffer::claimNext(const QStringList &roots, const QS
     QFileInfoList entries;
     for (const QString &root : roots)
         entries += QDir(root).entryInfoList(QDir::Dirs | QDir::NoDotAndDotDot | QDir::NoSymLinks);
-    std::ranges::stable_sort(entries, std::greater(), [](const QFileInfo &entry) { return entry.lastModified(); });
+    stableSort(entries, [](const QFileInfo &a, const QFileInfo &b) { return a.lastModified() > b.lastModified(); });
     for (const QFileInfo &entry : std::as_const(entries)) {
         const auto lock = seen.contains(entry.filePath()) ? nullptr : lockRecoveryFolder(entry.filePath());
         if (!lock)

@@ -8,12 +8,12 @@
 
 #include <QGuiApplication>
 #include <QInputMethod>
+#include <QInputMethodEvent>
 #include <QKeyEvent>
 #include <QMimeData>
 #include <QPainter>
 #include <QScrollBar>
 #include <QTextBlock>
-#include <QInputMethodEvent>
 
 #include <algorithm>
 #include <utility>

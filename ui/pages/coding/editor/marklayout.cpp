@@ -1,5 +1,6 @@
 #include "pages/coding/editor/marklayout.h"
 
+#include "support/base/sorting.h"
 #include "widgets/theme.h"
 
 #include <QPainter>
@@ -82,7 +83,7 @@ QList<std::pair<LineMark, QRectF>> MarkLayout::placedMarks(const QTextBlock &blo
         if (block.blockNumber() + 1 == (mark.precedesLine ? std::max(1, mark.line - 1) : mark.line))
             own << mark;
     }
-    std::ranges::stable_sort(own, {}, &LineMark::precedesLine);
+    stableSortBy(own, &LineMark::precedesLine);
     for (const LineMark &mark : std::as_const(own)) {
         const qreal width = QFontMetricsF(labelFont(mark)).horizontalAdvance(mark.label) + 2;
         const bool prefersMargin = mark.precedesLine ? mark.line == 1 : mark.prefersMargin;

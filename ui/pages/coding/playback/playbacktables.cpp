@@ -3,6 +3,7 @@
 #include "handlers/report/playback.h"
 #include "handlers/report/playbacktrace.h"
 #include "handlers/report/servicetext.h"
+#include "support/base/sorting.h"
 
 #include <QCoreApplication>
 
@@ -86,7 +87,7 @@ QList<ShownTable::Row> uncommittedRowsAt(const Playback &playback, const QString
         row.ghostOf = one.process;
         row.gone = one.isRolledBack ? ShownTable::Row::Gone::RolledBack : ShownTable::Row::Gone::No;
     }
-    std::ranges::sort(rows, {}, &ShownTable::Row::order);
+    stableSortBy(rows, &ShownTable::Row::order);
     return rows;
 }
 

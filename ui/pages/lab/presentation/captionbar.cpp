@@ -4,9 +4,9 @@
 #include "export/lecture/slide.h"
 #include "widgets/audiencesize.h"
 #include "widgets/fittedlabel.h"
+#include "widgets/linebreaks.h"
 #include "widgets/scaledfont.h"
 #include "widgets/screenreader.h"
-#include "widgets/linebreaks.h"
 
 #include <QEvent>
 #include <QHBoxLayout>

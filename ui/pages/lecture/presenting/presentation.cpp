@@ -258,7 +258,10 @@ bool Presentation::go(int by)
     for (int row = m_row + by; row >= 0 && row < m_slides.size(); row += by) {
         if (skipsOptional && slideOptions(m_slides[row]).isOptional)
             continue;
-        by > 0 ? jumpTo(row) : showOwnRun(row, kWholeRun);
+        if (by > 0)
+            jumpTo(row);
+        else
+            showOwnRun(row, kWholeRun);
         return true;
     }
     return false;
