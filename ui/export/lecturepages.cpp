@@ -54,7 +54,10 @@ void addMarkedOptions(PageColumn &page, const QString &lead, const SlideAnswer &
 
 QString settingsText(const SavedRun &run)
 {
-    return settingsLine(stepSettings(run));
+    const QStringList settings = stepSettings(run);
+    if (!run.comparedRun)
+        return settingsLine(settings);
+    return settings.constFirst() + u'\n' + settingsLine(settings.sliced(1)); // Each run starts a line.
 }
 
 /// The timeline and the tables, as far as the step shows them.

@@ -312,6 +312,7 @@ private Q_SLOTS:
         pair.comparedRun = m_own[1].recording;
         traffic.options = SlideOptions{.request = 12};
         QVERIFY(textOf(lectureWorksheet({pair})).contains("RunA:effectfirst"));
+        QVERIFY(textOf(lectureSlides({pair}, Scheme::Light), 0).contains(squeezed(firstRunOf(pair).name) + "Thequestion"));
         for (const QString &text :
              {textOf(lectureSlides({pair, traffic}, Scheme::Light)), textOf(lectureAnswerKey({pair, traffic}))})
             QVERIFY2(text.contains("Firstdifference") && text.contains("order-13"), qPrintable(text));
