@@ -29,6 +29,7 @@
 #include "window/lessonsmenu.h"
 #include "window/messagebar.h"
 #include "window/pages.h"
+#include "window/readonlytextguard.h"
 #include "window/runbar.h"
 #include "window/runcontrols.h"
 #include "window/screenfitter.h"
@@ -150,6 +151,7 @@ MainWindow::MainWindow(const QString &workerProgram, QWidget *parent)
     m_zoom = new WindowZoom(*this);
     m_wakeLock = new WakeLock(this);
     new LatinKeys(*this);
+    new ReadOnlyTextGuard(this);
     connect(new ScreenFitter(*this), &ScreenFitter::screenChanged, m_appearance, &Appearance::followScreen);
     retranslate();
     resizeWithinScreen(*this, {1366, 768});

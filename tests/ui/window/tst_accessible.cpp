@@ -8,11 +8,14 @@
 #include <QAccessible>
 #include <QApplication>
 #include <QHelpEvent>
+#include <QInputMethodEvent>
 #include <QListWidget>
+#include <QPlainTextEdit>
 #include <QPushButton>
 #include <QStackedWidget>
 #include <QButtonGroup>
 #include <QRadioButton>
+#include <QTextBrowser>
 
 using namespace retrylab;
 
@@ -100,6 +103,26 @@ private Q_SLOTS:
                 return;
         }
         QVERIFY2(faults.isEmpty(), qPrintable('\n' + faults.join('\n')));
+    }
+
+    void inputMethodsTypeOnlyInEditableText()
+    {
+        open();
+        const auto acceptsInput = [](auto &view) {
+            view.setPlainText("text");
+            QInputMethodQueryEvent query(Qt::ImEnabled);
+            QCoreApplication::sendEvent(&view, &query);
+            QInputMethodEvent typed;
+            typed.setCommitString("한");
+            QCoreApplication::sendEvent(&view, &typed);
+            return QList{query.value(Qt::ImEnabled).toBool(), view.toPlainText() != u"text"};
+        };
+        QTextBrowser task(m_window.get());
+        QCOMPARE(acceptsInput(task), QList({false, false}));
+        QPlainTextEdit code(m_window.get());
+        QCOMPARE(acceptsInput(code), QList({true, true}));
+        code.setReadOnly(true);
+        QCOMPARE(acceptsInput(code), QList({false, false}));
     }
 
     void sideBySideByKeys()

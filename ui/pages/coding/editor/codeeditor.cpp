@@ -178,14 +178,13 @@ void CodeEditor::keyPressEvent(QKeyEvent *event)
         QPlainTextEdit::keyPressEvent(event);
 }
 
-/// Qt inserts committed text even into a read-only editor, if its text can be selected.
 void CodeEditor::inputMethodEvent(QInputMethodEvent *event)
 {
     // An input method can deliver the syllable that was being composed in the previous field after the focus has moved.
     const QString committed = event->commitString();
     const bool isStray = std::exchange(m_isUntouched, false) && committed.size() == 1 &&
                          committed[0].script() == QChar::Script_Hangul;
-    if (isReadOnly() || isStray)
+    if (isStray)
         return event->ignore();
     QInputMethodEvent readable(event->preeditString(),
                                withPreeditBackground(event->attributes(), colorsOf(palette()).transactionFill));
