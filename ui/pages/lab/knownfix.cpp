@@ -55,14 +55,21 @@ RequestAssessment worstFinishedRequest(const Moment &now)
     return now.assessment().at(int(std::ranges::max_element(cells, {}, &RequestCell::state) - cells.begin()));
 }
 
+/// Kills by hand cannot be repeated, but those at the kill point go on.
+bool repeatsItsFaults(const Moment &traffic)
+{
+    const FaultPlace &place = traffic.experiment().fault.place;
+    if (!place)
+        return !hadFault(traffic) && !traffic.cut();
+    return place.isAnywhere() || !hasMissedKillPoint(traffic);
+}
+
 /// An experiment that injects every fault of the run by itself, whatever its design.
 std::optional<Experiment> withAllFaults(const Timeline &run)
 {
     Experiment experiment = run.experiment();
-    if (experiment.isTraffic()) // Kills by hand cannot be repeated, but those at the kill point go on.
-        return experiment.fault.place.isAnywhere() || (experiment.fault.place && !hasMissedKillPoint(run.latest()))
-                   ? std::optional(experiment)
-                   : std::nullopt;
+    if (experiment.isTraffic())
+        return repeatsItsFaults(run.latest()) ? std::optional(experiment) : std::nullopt;
     experiment.schedule.clear();
     experiment.messages = false;
     UserActionTracker tracker;

@@ -94,9 +94,9 @@ NextStepController::Step NextStepController::chooseForTraffic() const
     const Moment &now = m_playback.timeline().latest();
     if (m_playback.subject() != PageSubject::LiveRun || !m_playback.isAtEnd() || now.error() || m_tracker.differFromShownRun())
         return Step::None;
-    if (isRetryStorm(now) && !m_playback.isPresenting())
-        return Step::AddBackoff;
     const TrafficScore score = scoreOf(now);
+    if (isRetryStorm(now) && score.duplicate + score.lost == 0 && !m_playback.isPresenting()) // Backoff could hide a race.
+        return Step::AddBackoff;
     if (!score.harm() && !score.hasLostPower && now.hasEnded() && !m_playback.isPresenting())
         return now.experiment().fault.place.isAnywhere() ? Step::StartLessons : Step::KillAnywhere;
     const bool canFix = score.duplicate + score.lost > 0 && fixFor(m_playback.timeline()) && !m_playback.isPresenting();

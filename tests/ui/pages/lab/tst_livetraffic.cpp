@@ -426,6 +426,26 @@ private Q_SLOTS:
                      qPrintable(sceneText()));
     }
 
+    void aRaceInARetryStormGetsTheFixBeforeBackoff()
+    {
+        Experiment storm = ExperimentModel::defaults();
+        setClientsWithDefaults(storm, 1, ClientMode::Continuous);
+        storm.fault.place = {};
+        storm.trafficRequests = 3;
+        storm.policy.timeoutMs = 10;
+        storm.policy.backoffMs = 0;
+        m_window->view().setExperiment(storm);
+        fullSpeed();
+        press("run");
+        QTRY_VERIFY(now().experiment().isTraffic() && now().hasEnded());
+        QVERIFY(score().kills == 0 && score().duplicate > 0);
+        QTRY_COMPARE(nextStep(), "Try the fix");
+        click<QPushButton>("nextStep");
+        QTRY_VERIFY(now().experiment().design.id == u"one-commit" && now().hasEnded());
+        QCOMPARE(score().duplicate, 0);
+        QTRY_COMPARE(nextStep(), "Compare with backoff");
+    }
+
     void aRehearsalStaysOutOfThePresentation()
     {
         finishScenario("traffic-duplicates");
