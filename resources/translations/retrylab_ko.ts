@@ -16126,6 +16126,10 @@ MIT 라이선스로 배포합니다. Qt는 GNU LGPL 버전 3에 따라 사용합
         <translation>실행했을 때의 결과</translation>
     </message>
     <message>
+        <source>outcome if killed there</source>
+        <translation>그 지점에서 강제 종료할 때의 결과</translation>
+    </message>
+    <message>
         <source>you were right at %1 of %2</source>
         <translation>예측 %2개 중 %1개 적중</translation>
     </message>

@@ -160,6 +160,9 @@ private Q_SLOTS:
         chooseClients(u"5");
         QCOMPARE(settledOutcomes(), ofKills);
         QCOMPARE(label("outcomeCaption"), "outcome of a run");
+        chooseNoFailure();
+        QCOMPARE(settledOutcomes(), ofKills);
+        QCOMPARE(label("outcomeCaption"), "outcome if killed there");
 
         chooseDesign(u"one-commit");
         chooseFailure(Fault::Kind::PowerCut);

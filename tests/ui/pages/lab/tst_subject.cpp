@@ -163,7 +163,7 @@ private Q_SLOTS:
         chooseClients(u"2");
         QTRY_COMPARE(marks().size(), ofOne.size());
         QCOMPARE(lab().outcomes().shown().cases.constFirst().experiment.clients, 2);
-        QCOMPARE(label("outcomeCaption"), "outcome of a run");
+        QCOMPARE(label("outcomeCaption"), "outcome if killed there");
         chooseClients(u"same"); // The race alone can cause a duplicate.
         QVERIFY(marks().isEmpty());
         clickGap(3);

@@ -96,6 +96,8 @@ void KillPointField::showSettings()
     m_crash->setCurrent(!experiment.fault.place ? None : experiment.fault.cutsPower() ? PowerCut : Kill);
     m_list->setExperiment(experiment);
     m_target->setExperiment(experiment);
+    if (const bool hasCrash = bool(experiment.fault.place); std::exchange(m_hasCrash, hasCrash) != hasCrash)
+        showOutcomes(); // They stay the same, but their caption does not.
     QMetaObject::invokeMethod(this, &KillPointField::revealKillPoint, Qt::QueuedConnection); // After the list has its new height.
 }
 
@@ -162,6 +164,8 @@ void KillPointField::showOutcomes()
     case NotRepeatable: caption = tr("run it to see the outcome"); break;
     case Shown:
         caption = m_settings.current().fault.cutsPower() ? tr("worst outcome of a run") : tr("outcome of a run");
+        if (!m_hasCrash && !m_settings.current().fault.cutsPower())
+            caption = tr("outcome if killed there");
         if (predicted > 0)
             caption = tr("you were right at %1 of %2").arg(correct).arg(predicted);
         break;

@@ -47,6 +47,7 @@ private:
     TargetButton *m_target;
     Experiment m_lastWithCrash; ///< Its kill point returns when the user leaves "None".
     int m_firstHarmfulPoint = -1;
+    bool m_hasCrash = true;
 };
 
 } // namespace retrylab
