@@ -12775,6 +12775,10 @@
         <source>Click a cell to see its trace.</source>
         <translation>칸을 클릭하면 트레이스가 보입니다.</translation>
     </message>
+    <message>
+        <source>time</source>
+        <translation>시간</translation>
+    </message>
 </context>
 <context>
     <name>TrafficCaption</name>
@@ -16136,6 +16140,10 @@ MIT 라이선스로 배포합니다. Qt는 GNU LGPL 버전 3에 따라 사용합
     <message>
         <source>traffic has no outcome per point</source>
         <translation>트래픽에는 지점별 결과가 없습니다</translation>
+    </message>
+    <message>
+        <source>outcomes appear after a kill</source>
+        <translation>강제 종료해 보면 결과가 나옵니다</translation>
     </message>
 </context>
 <context>

@@ -92,7 +92,7 @@ void addAttemptHistogram(Scene &scene, const QRectF &area, const AttemptTimes &t
     const qreal labelY = area.bottom() - em / 2;
     scene.shapes << font.label(QStringLiteral("0"), Tone::Dim, area.left(), labelY);
     const qreal room = area.width() - font.width(end) - 2 * em;
-    const QString shown = font.fitted(title, Tone::Dim, room);
+    const QString shown = font.fitted(font.width(title) <= room ? title : TimelineText::tr("time"), Tone::Dim, room);
     scene.shapes << font.label(shown, Tone::Dim, area.left() + 1.5 * em + (room - font.width(shown)) / 2, labelY);
     scene.shapes << font.label(end, Tone::Dim, area.right() - font.width(end), labelY);
 }

@@ -201,6 +201,22 @@ private Q_SLOTS:
         }
     }
 
+    void theCaptionNamesWhatRevealsTheOutcomes()
+    {
+        openAsNew();
+        fullSpeed();
+        trigger("showGuarantees");
+        QTRY_COMPARE(label("outcomeCaption"), "outcomes appear after a run");
+        chooseNoFailure();
+        press("run");
+        QTRY_VERIFY(now().assessment().requestCount() == 1 && now().hasEnded());
+        QCOMPARE(label("outcomeCaption"), "outcomes appear after a kill");
+        clickGap(4);
+        QCOMPARE(label("outcomeCaption"), "outcomes appear after a run");
+        press("run");
+        QTRY_COMPARE(killPointOutcomes(), QStringList({"once", "once", "duplicate", "once", "once"}));
+    }
+
     void killResultsStateTheirLimitAndOfferARace()
     {
         openAsNew({1024, 768});

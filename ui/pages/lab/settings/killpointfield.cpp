@@ -154,7 +154,7 @@ void KillPointField::showOutcomes()
     QString caption;
     switch (m_outcomes.visibility()) {
     case Off: break;
-    case BeforePrediction: caption = tr("outcomes appear after a run"); break;
+    case BeforePrediction: caption = m_hasCrash ? tr("outcomes appear after a run") : tr("outcomes appear after a kill"); break;
     case Covered: caption = tr("outcomes are hidden for now"); break;
     case InRace: caption = tr("a race has no outcome per point"); break;
     case TooManyRequests:
