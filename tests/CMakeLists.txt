@@ -93,7 +93,7 @@ target_compile_definitions(retrylab-tests PRIVATE
     RETRYLAB_LUPDATE="$<TARGET_FILE:Qt6::lupdate>" RETRYLAB_QT_DIR="${Qt6_DIR}" RETRYLAB_SQLITE_LIBRARY="${SQLite3_LIBRARY}"
     RETRYLAB_MD4C_DIR="${md4c_SOURCE_DIR}"
     RETRYLAB_ID="${RETRYLAB_ID}" RETRYLAB_CMAKE="${CMAKE_COMMAND}" RETRYLAB_BUILD_DIR="${PROJECT_BINARY_DIR}")
-foreach(trouble failingcalls jumpingclock nolocks slowdisk)
+foreach(trouble failingcalls jumpingclock nolocks oldlandlock slowdisk)
     add_library(retrylab-${trouble} MODULE support/preload/${trouble}.cpp)
     target_include_directories(retrylab-${trouble} PRIVATE ${CMAKE_CURRENT_SOURCE_DIR})
     # Also loaded by programs without a sanitizer, and called while the sanitizer starts.
@@ -121,6 +121,8 @@ set_source_files_properties(ui/pages/lab/consistency/tst_consistency.cpp PROPERT
 retrylab_tests(retrylab-ui-tests ui ONLY ${only} LIBRARIES retrylab-ui retrylab-consistency GROUPS window pages)
 target_precompile_headers(retrylab-ui-tests PRIVATE ${RETRYLAB_WIDGET_HEADERS} <ui/window/windowtest.h>)
 target_compile_definitions(retrylab-ui-tests PRIVATE QT_STATICPLUGIN) # The ear of tst_screenreader.
+target_compile_definitions(retrylab-ui-tests PRIVATE RETRYLAB_OLDLANDLOCK="$<TARGET_FILE:retrylab-oldlandlock>")
+add_dependencies(retrylab-ui-tests retrylab-oldlandlock)
 
 add_subdirectory(fuzz)
 if(RETRYLAB_SANITIZE)

@@ -120,8 +120,8 @@ for report in $(grep -rlE 'ERROR: [A-Za-z]+Sanitizer|runtime error:' "$reports")
 done
 # ctest counts a suite with a skipped test as passed.
 if grep -a '^SKIP  ' "$build/Testing/Temporary/LastTest.log" >&2; then
-    say "the tests above were skipped${CI:+, which is an error in CI}"
-    [ -z "${CI:-}" ] || status=1
+    say "the tests above were skipped${CI:+, which is an error in CI unless they need Landlock}"
+    [ -z "${CI:-}" ] || ! grep -a '^SKIP  ' "$build/Testing/Temporary/LastTest.log" | grep -aqv 'has no Landlock' || status=1
 fi
 [ "$part,$preset" != --full,conda ] || say "the HTTP example was not tested, because that needs Debian's packages"
 [ "$status" != 0 ] || [ "$labels" != quick ] || say "the quick tests passed; --full runs every case"

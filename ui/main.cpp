@@ -1,6 +1,7 @@
 // retrylab-window: the lab in a window.
 #include "cli/options.h"
 #include "cli/output.h"
+#include "cli/replacing.h"
 #include "export/figurecommand.h"
 #include "export/lecturecommand.h"
 #include "model/experiment/clientmode.h"
@@ -129,6 +130,8 @@ int windowCommand(const Invocation &call, const Options &options)
         return usageError(WindowText::tr("--size: invalid value “%1”; expected WIDTHxHEIGHT, for example 1366x768").arg(call.value(u"size")));
     if (call.has(u"size") && picture.isEmpty())
         complain(WindowText::tr("warning: --size has no effect without --picture"));
+    if (const auto allowed = picture.isEmpty() ? Done{} : checkOutputName(picture, OutputKind::Figure, options.force); !allowed)
+        return reportErrors({allowed.error()});
     const QFileInfo lessons(call.value(u"lessons"));
     if (call.has(u"lessons") && !lessons.isDir())
         return usageError(CommandLineText::tr("--%1: “%2” is not a folder").arg(u"lessons", call.value(u"lessons")));
@@ -137,6 +140,7 @@ int windowCommand(const Invocation &call, const Options &options)
         return ExitCouldNotRun;
     }
 
+    makeUserFoldersPrivate();
     QGuiApplication::setDesktopFileName(QStringLiteral(RETRYLAB_ID));
     // A scripted run has nobody to read a report or answer a question, so it leaves both for the next start.
     const bool isInteractive = picture.isEmpty() && !call.has(u"first-paint");
@@ -206,6 +210,7 @@ int runWindow(int argc, char *argv[])
 #ifdef Q_OS_UNIX
     std::signal(SIGXFSZ, SIG_IGN); // A file grown too large is an error to tell, not a reason to die.
 #endif
+    ignoreMissingTemporaryFolder();
     disableSqliteMemoryStatistics();
     ScratchFolder::goWithSignals();
     hideHarmlessWarnings();

@@ -61,7 +61,10 @@ int runCases(const QString &name, const QList<Case> &cases, const Options &optio
     pool.startAhead(2);
     // Those that take the retries.
     pool.startBehind(int(std::min<qsizetype>(cases.size() - 1, 2)));
-    const auto folder = WorkFolder::make(options.keep);
+    QStringList ids;
+    for (const Case &one : cases)
+        ids << one.id;
+    const auto folder = WorkFolder::make(options.keep, ids, options.force);
     if (!folder)
         return runError(folder.error());
     QList<Ended> ended(cases.size());

@@ -20,10 +20,8 @@ int codeCommand(const Invocation &call, const Options &options)
     const auto program = experiment ? savedProgram(*experiment, language.value_or(CodeLanguage::Python)) : experiment.error();
     if (!program)
         return usageError(program.error().text());
-    const auto saved = writeOutput(path, program->toUtf8());
-    if (saved)
-        return ExitOk;
-    return saved.error().code == ErrorCode::BadArgument ? usageError(saved.error().text()) : runError(saved.error());
+    const auto saved = writeOutput(path, program->toUtf8(), options.force);
+    return saved ? ExitOk : reportErrors({saved.error()});
 }
 
 } // namespace retrylab

@@ -142,6 +142,16 @@ OptionList without(const QStringList &names, OptionList options)
     return options;
 }
 
+Option forceOption()
+{
+    return listedAs(
+        Listing::Shared,
+        flagOption(
+            u"force"_s,
+            CommandLineText::tr(
+                "Replace existing programs, lecture files, Office and Markdown files, and files whose names you did not type.")));
+}
+
 /// The options that several commands use.
 struct CommonOptions
 {
@@ -161,7 +171,7 @@ struct CommonOptions
         .type = Type::Path,
         .valueName = u"FILE"_s,
         .help = CommandLineText::tr("Save the runs in the table to this file, for step-by-step replay in the window. Use the "
-                                    "extension .html to save a web page. An existing file of runs is replaced.") +
+                                    "extension .html to save a web page.") +
                 u' ' + CommandLineText::tr("Use - for standard output."),
         .listing = Listing::Shared};
     Option keepFiles{.name = u"keep-files"_s,
@@ -199,7 +209,7 @@ struct CommonOptions
         receiver,
     };
     /// For a search, which has no single outcome to expect.
-    OptionList search = OptionList{format, saveRun, keepFiles, journal, synchronous} + request + timingAndServices;
+    OptionList search = OptionList{format, saveRun, keepFiles, forceOption(), journal, synchronous} + request + timingAndServices;
     OptionList experiment = OptionList{expect} + search;
     /// For experiments whose designs call no external service.
     OptionList localExperiment = ignoring({u"service"_s, u"relays"_s, u"receiver-recognises"_s}, experiment);
@@ -233,6 +243,7 @@ CommandSpec windowRow(const CommonOptions &common)
                     {u"picture"_s, Type::Path, u"PNG"_s,
                      CommandLineText::tr("Run the experiment, save a screenshot of the window and exit.")},
                     {u"size"_s, Type::Text, u"WIDTHxHEIGHT"_s, CommandLineText::tr("Size of the screenshot."), u"1366x768"_s},
+                    forceOption(),
                     {.name = u"version"_s, .help = CommandLineText::tr("Show the version."), .aliases = {u"v"_s}},
                     {.name = u"first-paint"_s, .listing = Listing::Hidden}}, // For tests/bench.
         .runsInWindow = true};
@@ -416,12 +427,12 @@ CommandSpec schedulesRow(const CommonOptions &common)
             .run = schedulesCommand};
 }
 
-Option strictDurabilityOption()
+OptionList durabilityOptions()
 {
-    return flagOption(
-        u"strict-durability"_s,
-        CommandLineText::tr(
-            "Simulate power cuts, and require the last commit to survive too. DELETE mode then needs synchronous=EXTRA."));
+    return {flagOption(u"strict-durability"_s,
+                       CommandLineText::tr("Require every acknowledged job to survive a power cut. This is the default.")),
+            flagOption(u"lenient-durability"_s,
+                       CommandLineText::tr("Accept SQLite’s defaults, with which a power cut can undo the last commit."))};
 }
 
 QList<CommandSpec> attackRows(const CommonOptions &common)
@@ -455,13 +466,15 @@ QList<CommandSpec> attackRows(const CommonOptions &common)
          .options = OptionList{choiceOption(u"new-program"_s, u"LANGUAGE"_s, CommandLineText::tr("Programming language."),
                                             programLanguages()),
                                pathArgument(u"file"_s, u"FILE"_s, CommandLineText::tr("The file to create."), true), starter} +
-                    ignoringAll(OptionList{program, powerCut, common.messages} + common.experiment),
+                    ignoringAll(OptionList{program, powerCut, common.messages} + without({u"force"_s}, common.experiment)),
          .run = newProgramCommand},
         {.name = u"attack --program"_s,
          .summary = CommandLineText::tr("test your own program with retries, crashes and races"),
          .example = u"\"python3 submit.py\""_s,
-         .options = OptionList{program, powerCut, strictDurabilityOption(), seed, tracer, reportFormat, common.journal} +
-                    common.request,
+         .options = OptionList{program,
+                               flagOption(u"power-cut"_s, CommandLineText::tr("Simulate power cuts. This is the default.")),
+                               flagOption(u"unconfined"_s, CommandLineText::tr("Let the program change any of your files."))} +
+                    durabilityOptions() + OptionList{seed, tracer, reportFormat, common.journal} + common.request,
          .run = attackProgramCommand},
     };
 }
@@ -530,7 +543,8 @@ QList<CommandSpec> powerCutRows(const CommonOptions &common)
                        u"keep-state"_s,
                        CommandLineText::tr("Save the example in row N as a lab file in the folder DIR, for further experiments."),
                        {1, 1'000'000}),
-                   pathArgument(u"folder"_s, u"DIR"_s, CommandLineText::tr("Output folder for --keep-state."), false)} +
+                   pathArgument(u"folder"_s, u"DIR"_s, CommandLineText::tr("Output folder for --keep-state."), false),
+                   forceOption()} +
         sampling(ExploreOptions::defaultStatesPerCut);
     return {
         {.name = u"powercut"_s,
@@ -569,7 +583,7 @@ CommandSpec codeRow()
                 "Exports a design as a standalone program that starts a server, kills it and retries. It needs "
                 "only the language runtime and SQLite."),
             .example = u"effect-first --kill before-insert-record -o lab.py"_s,
-            .options = {designArgument(), outputOption(CommandLineText::tr("Output file.")), killOption(),
+            .options = {designArgument(), outputOption(CommandLineText::tr("Output file.")), forceOption(), killOption(),
                         choiceOption(u"language"_s, u"LANGUAGE"_s,
                                      CommandLineText::tr(
                                          "Programming language. Default: inferred from the extension of FILE, otherwise Python."),
@@ -669,33 +683,33 @@ CommandSpec gradeRow(const CommonOptions &common)
         {u"build"_s, Type::Text, u"CMD"_s,
          CommandLineText::tr("A command that compiles each submission first, such as “cc -o submit {} -lsqlite3”.")},
         {u"main"_s, Type::Text, u"NAME"_s, CommandLineText::tr("The name of the main file, if a student submitted several.")},
-        choiceOption(u"assignment"_s, u"NAME"_s, CommandLineText::tr("The assignment."), assignmentIds(), handlerAssignment().id),
+        choiceOption(u"assignment"_s, u"NAME"_s,
+                     CommandLineText::tr("The assignment. Default: the one that most programs are written for."),
+                     assignmentIds()),
         {u"gradebook"_s, Type::Path, u"FILE"_s,
          CommandLineText::tr("Moodle’s grading worksheet or Canvas’s gradebook export. A copy with the scores is written to "
                              "gradebook.csv in the feedback folder.")},
         {u"column"_s, Type::Text, u"TITLE"_s, CommandLineText::tr("The column of the gradebook to fill in, if it has several.")},
-        flagOption(u"strict-durability"_s,
-                   CommandLineText::tr("Require the last commit to survive a power cut too, as the course does. This is the "
-                                       "default with --gradebook or --assignment.")),
-        flagOption(u"lenient-durability"_s,
-                   CommandLineText::tr("Accept SQLite’s defaults, with which a power cut can undo the last commit. This is the "
-                                       "default otherwise.")),
         flagOption(u"partial-credit"_s,
                    CommandLineText::tr("Score the outbox, payment or client by the fraction of its task’s rules that it meets. "
-                                       "Otherwise, its score is 0 or 1.")),
-        flagOption(u"yes"_s, CommandLineText::tr("Do not ask for confirmation in a terminal.")),
+                                       "This is the default for a new class.")),
+        flagOption(u"no-partial-credit"_s, CommandLineText::tr("Score the outbox, payment or client as 0 or 1.")),
+        flagOption(u"unconfined"_s,
+                   CommandLineText::tr("Run the programs with your permissions and environment variables. They can then read, "
+                                       "change and delete your files.")),
+        flagOption(u"force"_s, CommandLineText::tr("Replace files in the feedback folder that belong to other work.")),
+        {.name = u"yes"_s, .listing = Listing::Hidden},
         flagOption(u"bom"_s, CommandLineText::tr("Start CSV output with a UTF-8 byte-order mark, for Excel.")),
         integerOption(u"seed"_s, CommandLineText::tr("Seed for the random histories."), {0, kLargestInteger}, 1)};
-    return {
-        .name = u"grade"_s,
-        .summary = CommandLineText::tr("test the programs of a class and write feedback pages"),
-        .description = CommandLineText::tr(
-            "Tests each student’s program with all checks of the assignment. Prints one row per student and writes a "
-            "feedback page for each. The programs run with your permissions, without a sandbox. The exit code is 0 whatever "
-            "the scores, 1 if no program is found, 2 for a usage error, and 3 if a problem on this computer prevented a grade."),
-        .example = u"submissions.zip --format csv"_s,
-        .options = own + OptionList{common.format, common.journal} + common.request,
-        .run = gradeCommand};
+    return {.name = u"grade"_s,
+            .summary = CommandLineText::tr("test the programs of a class and write feedback pages"),
+            .description = CommandLineText::tr(
+                "Tests each student’s program with all checks of the assignment. Prints one row per student and writes a "
+                "feedback page for each. The exit code is 0 whatever the scores, 1 if no program is found, 2 for a usage error, "
+                "and 3 if a problem on this computer prevented a grade."),
+            .example = u"submissions.zip --format csv"_s,
+            .options = own + durabilityOptions() + OptionList{common.format, common.journal} + common.request,
+            .run = gradeCommand};
 }
 
 Option savedRunsArgument(const QString &valueName)
@@ -707,6 +721,7 @@ QList<CommandSpec> figureRows(const CommonOptions &common)
 {
     const OptionList drawing{
         outputOption(CommandLineText::tr("Output file, with the extension .png, .pdf or .svg.")),
+        forceOption(),
         choiceOption(u"format"_s, u"FORMAT"_s,
                      CommandLineText::tr("Image format. Default: the extension of FILE, or SVG for standard output."),
                      {u"png"_s, u"pdf"_s, u"svg"_s}),
@@ -780,7 +795,7 @@ QList<CommandSpec> pageRows(const CommonOptions &common)
              "Exports runs as a self-contained web page in English and Korean. Step through them as in the "
              "window, even on a phone."),
          .example = u"lecture.retrylab -o lecture.html"_s,
-         .options = {savedRunsArgument(u"RUNS"_s), output},
+         .options = {savedRunsArgument(u"RUNS"_s), output, forceOption()},
          .run = pageCommand},
         pageOf(killPointsRow(common), u"-o cases.html"_s),
         pageOf(checkRow(common), u"effect-first -o check.html"_s),
@@ -801,7 +816,7 @@ CommandSpec lectureRow()
         .options =
             {pathArgument(u"file"_s, u"FILE"_s, CommandLineText::tr("A file of saved runs. Default: the supplied lecture."),
                           false),
-             outputOption(CommandLineText::tr("Output file, or a folder for figures or notes.")),
+             outputOption(CommandLineText::tr("Output file, or a folder for figures or notes.")), forceOption(),
              choiceOption(
                  u"as"_s, u"KIND"_s,
                  CommandLineText::tr(

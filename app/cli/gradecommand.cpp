@@ -2,6 +2,7 @@
 #include "classroom/gradebook/gradebookmatch.h"
 #include "classroom/gradebook/gradebookreader.h"
 #include "classroom/gradebook/uploadsteps.h"
+#include "classroom/grading/classgrades.h"
 #include "classroom/grading/feedbackfolder.h"
 #include "classroom/grading/gradesheet.h"
 #include "classroom/grading/gradestore.h"
@@ -9,10 +10,9 @@
 #include "cli/handlers.h"
 #include "cli/progressline.h"
 #include "handlers/assignments/assignments.h"
+#include "handlers/sandbox/confinement.h"
 #include "model/design/request.h"
-#include "support/files/atomicwrite.h"
 #include "support/files/typedpath.h"
-#include "support/files/writeerror.h"
 #include "support/i18n/contexts.h"
 #include "support/platform/termination.h"
 
@@ -23,50 +23,53 @@
 #include <cstdio>
 #include <mutex>
 #include <optional>
-
-#ifdef Q_OS_WIN
-#include <io.h>
-#else
-#include <unistd.h>
-#endif
+#include <utility>
 
 namespace retrylab {
 
 namespace {
 
-bool canAskUser()
-{
-#ifdef Q_OS_WIN
-    return _isatty(_fileno(stdin)) && _isatty(_fileno(stderr));
-#else
-    return isatty(STDIN_FILENO) && isatty(STDERR_FILENO);
-#endif
-}
-
-/// Always warns. Asks only in a terminal, so that scripts need no extra option.
-bool confirmGrading(const Invocation &call, qsizetype programs)
-{
-    complain(CommandLineText::tr("warning: %1").arg(gradingWarning()));
-    if (call.has(u"yes") || !canAskUser())
-        return true;
-    QTextStream(stderr) << CommandLineText::tr("Programs to run: %1. Continue? [y/N]").arg(programs) << ' ';
-    const QString answer = QTextStream(stdin).readLine().trimmed().toLower();
-    return answer == u"y" || answer == u"yes";
-}
-
-void printGrades(const QList<GradeRecord> &grades, const Invocation &call, const Options &options)
+void printGrades(const QList<GradeRecord> &grades, const Assignment &assignment, const Invocation &call, const Options &options)
 {
     if (call.has(u"bom"))
         QTextStream(stdout) << QChar(QChar::ByteOrderMark);
-    const Sheet sheet = gradeSheet(grades, assignmentWithId(call.value(u"assignment")));
+    const Sheet sheet = gradeSheet(grades, assignment);
     options.print(options.format == Format::Csv ? forSpreadsheet(sheet) : sheet);
 }
 
-/// Released command lines keep the lenient rule.
-bool usesStrictRule(const Invocation &call)
+/// The options change the settings that the class already has.
+GradingSettings withOptions(GradingSettings settings, const Invocation &call)
 {
-    return call.has(u"strict-durability") ||
-           ((call.has(u"gradebook") || call.has(u"assignment")) && !call.has(u"lenient-durability"));
+    if (call.has(u"command"))
+        settings.command = call.value(u"command").trimmed();
+    if (call.has(u"build"))
+        settings.build = call.value(u"build").trimmed();
+    if (call.has(u"main"))
+        settings.mainName = call.value(u"main");
+    if (call.has(u"strict-durability") || call.has(u"lenient-durability"))
+        settings.isStrict = call.has(u"strict-durability");
+    if (call.has(u"partial-credit") || call.has(u"no-partial-credit"))
+        settings.givesPartialCredit = call.has(u"partial-credit");
+    return settings;
+}
+
+/// Names the settings that were neither typed nor are the defaults.
+void reportKeptSettings(const GradingSettings &settings, const Invocation &call, const Assignment &assignment)
+{
+    const GradingSettings typed = withOptions({}, call);
+    QStringList kept;
+    if (settings.command != typed.command)
+        kept << QStringLiteral("--command \"%1\"").arg(settings.command);
+    if (settings.build != typed.build)
+        kept << QStringLiteral("--build \"%1\"").arg(settings.build);
+    if (settings.mainName != typed.mainName)
+        kept << QStringLiteral("--main \"%1\"").arg(settings.mainName);
+    if (settings.isStrict != typed.isStrict && testsDurability(assignment))
+        kept << QStringLiteral("--lenient-durability");
+    if (settings.givesPartialCredit != typed.givesPartialCredit && !assignment.rules.isEmpty())
+        kept << QStringLiteral("--no-partial-credit");
+    if (!kept.isEmpty())
+        complain(CommandLineText::tr("This class keeps the settings of its saved results: %1").arg(kept.join(u' ')));
 }
 
 /// With a gradebook, the teacher is likely to review in the window, which then need not grade again. It has no other options.
@@ -94,14 +97,12 @@ struct GradebookTarget
 {
     Gradebook book;
     Gradebook::Column column;
-    QString path;
 };
 
 /// Finds every problem with --gradebook and --column before any program runs.
-Result<GradebookTarget> gradebookTarget(const Invocation &call, const QList<Submission> &submissions, const QString &pageFolder)
+Result<GradebookTarget> gradebookTarget(const Invocation &call, const QList<Submission> &submissions, const QString &path)
 {
-    const QString source = pathFromText(call.value(u"gradebook")),
-                  path = QDir(pageFolder).filePath(QStringLiteral("gradebook.csv"));
+    const QString source = pathFromText(call.value(u"gradebook"));
     const auto book = readGradebook(source);
     if (!book)
         return book.error();
@@ -111,7 +112,7 @@ Result<GradebookTarget> gradebookTarget(const Invocation &call, const QList<Subm
     }
     const QList<Gradebook::Column> chosen = call.has(u"column") ? book->columnsNamed(call.value(u"column")) : book->columns;
     if (chosen.size() == 1 && (call.has(u"column") || !book->needsColumnChoice()))
-        return GradebookTarget{*book, chosen.constFirst(), path};
+        return GradebookTarget{*book, chosen.constFirst()};
     QString text = chosen.isEmpty() ? CommandLineText::tr("the gradebook has no column “%1” for scores; use one of these:")
                                           .arg(call.value(u"column"))
                                     : CommandLineText::tr("which column of the gradebook gets the scores? Add one of these:");
@@ -132,14 +133,26 @@ QString noProgramAdvice(const Invocation &call, const QString &path)
     return parts.join(QStringLiteral("; "));
 }
 
+/// The class's assignment is recognised as in the window. Only the handler can be written in another language.
+const Assignment &assignmentToGrade(const Invocation &call, const QString &path)
+{
+    if (call.has(u"assignment") || call.has(u"command") || call.has(u"build"))
+        return assignmentWithId(call.value(u"assignment"));
+    const auto found = readSubmissions(path);
+    const Assignment &likely = found ? likelyAssignmentOf(found->submissions) : handlerAssignment();
+    if (&likely != &handlerAssignment())
+        complain(CommandLineText::tr("testing with --assignment %1").arg(likely.id));
+    return likely;
+}
+
 /// Grades a class, and reports the finished rows even if a signal ends the process.
 class GradingRun
 {
 public:
-    GradingRun(const Invocation &call, const Options &options, const QList<Submission> &submissions, const QString &pageFolder,
-               std::optional<GradebookTarget> gradebook)
-        : m_call(call), m_options(options), m_submissions(submissions), m_pageFolder(pageFolder),
-          m_gradebook(std::move(gradebook)), m_pages(pageFolder)
+    GradingRun(const Invocation &call, const Options &options, const Assignment &assignment, const QList<Submission> &submissions,
+               FeedbackFolder pages, std::optional<GradebookTarget> gradebook)
+        : m_call(call), m_options(options), m_assignment(assignment), m_submissions(submissions),
+          m_gradebook(std::move(gradebook)), m_pages(std::move(pages))
     {
         setInterruptReport([this] { report(); });
     }
@@ -185,7 +198,7 @@ private:
         m_reviews << store.readReview(submission);
         m_grades.last().setReview(m_reviews.constLast());
         if (sharesResults(m_call, grading) && grade.testStatus != Grade::Status::Error) {
-            const GradingSettings settings{grading.command.trimmed(), grading.build.trimmed(), grading.mainName, grade.isStrict,
+            const GradingSettings settings{grading.command, grading.build, grading.mainName, grade.isStrict,
                                            grading.givesPartialCredit};
             if (const auto stored = store.writeResult(submission, grade, settings); !stored && !m_storeError)
                 m_storeError = stored.error();
@@ -209,19 +222,18 @@ private:
         }
         if (std::exchange(m_reviews, current) == current)
             return;
-        m_pages = FeedbackFolder(m_pageFolder);
         for (const GradeRecord &grade : std::as_const(m_grades))
             writePage(grade);
     }
 
-    Result<> writeGradebook() const
+    Result<> writeGradebook()
     {
         if (!m_gradebook || m_grades.isEmpty())
             return Done{};
         const FilledGradebook filled = fillGradebook(m_gradebook->book, m_gradebook->column, m_submissions, m_grades);
-        if (const auto written = writeWhole(m_gradebook->path, filled.file); !written)
+        if (const auto written = m_pages.writeGradebook(filled.file); !written)
             return written.error();
-        for (const QString &line : gradebookReport(filled, m_gradebook->book, m_gradebook->column, m_gradebook->path))
+        for (const QString &line : gradebookReport(filled, m_gradebook->book, m_gradebook->column, m_pages.gradebookPath()))
             complain(line);
         if (!filled.toReview.isEmpty())
             complain(
@@ -240,13 +252,9 @@ private:
             return ExitCouldNotRun;
         m_progress.write({});
         reloadReviews();
-        printGrades(m_grades, m_call, m_options);
+        printGrades(m_grades, m_assignment, m_call, m_options);
         std::fflush(stdout);
         complain(gradingTotalsText(m_grades, m_submissions.size()));
-        if (!m_call.has(u"lenient-durability") && std::ranges::any_of(m_grades, &GradeRecord::isAtRisk))
-            complain(
-                CommandLineText::tr("Some programs pass only the lenient durability rule. Add --strict-durability to grade as "
-                                    "the course and the window do."));
         if (const auto edited = std::ranges::count_if(m_grades, [](const GradeRecord &one) { return !one.edit.isEmpty(); }))
             complain(CommandLineText::tr("Submissions with a score or comment from the window: %1").arg(edited));
         if (m_storeError)
@@ -267,14 +275,14 @@ private:
             return runError(m_writeError ? *m_writeError : zip.error());
         const auto errors = std::ranges::count(m_grades, Grade::Status::Error, &GradeRecord::status);
         if (errors < m_grades.size())
-            complain(savedFeedbackText(m_pageFolder, m_grades.size() < m_submissions.size() ? QString() : *zip));
+            complain(m_pages.savedText(m_grades.size() < m_submissions.size() ? QString() : *zip));
         return errors > 0 ? ExitCouldNotRun : ExitOk;
     }
 
     const Invocation &m_call;
     const Options &m_options;
+    const Assignment &m_assignment;
     const QList<Submission> &m_submissions;
-    const QString m_pageFolder;
     const std::optional<GradebookTarget> m_gradebook;
     std::mutex m_mutex;
     FeedbackFolder m_pages;
@@ -296,55 +304,65 @@ int gradeCommand(const Invocation &call, const Options &options)
         return usageError(CommandLineText::tr("--%1: “%2” is not a folder").arg(u"output", output));
     if (call.has(u"strict-durability") && call.has(u"lenient-durability"))
         return usageError(CommandLineText::tr("use either --strict-durability or --lenient-durability"));
+    if (call.has(u"partial-credit") && call.has(u"no-partial-credit"))
+        return usageError(CommandLineText::tr("use either --partial-credit or --no-partial-credit"));
     if (call.has(u"column") && !call.has(u"gradebook"))
         return usageError(CommandLineText::tr("--column requires --gradebook"));
-    const Assignment &assignment = assignmentWithId(call.value(u"assignment"));
+    const QString path = pathFromText(call.value(u"path"));
+    const Assignment &assignment = assignmentToGrade(call, path);
     if (assignment.service && (call.has(u"command") || call.has(u"build")))
         return usageError(
             CommandLineText::tr("the assignment %1 is Python only, so --command and --build do not apply").arg(assignment.id));
-    const GradingOptions grading{.command = call.value(u"command"),
-                                 .build = call.value(u"build"),
-                                 .mainName = call.value(u"main"),
-                                 .request = options.base.request,
-                                 .journal = options.base.file.journal,
-                                 .seed = quint32(call.integer(u"seed")),
-                                 .requiresStrictDurability = usesStrictRule(call),
-                                 .givesPartialCredit = call.has(u"partial-credit"),
-                                 .assignment = &assignment};
-    if (const auto checked = checkGradingOptions(grading); !checked)
-        return usageError(checked.error().text());
-    const QString path = pathFromText(call.value(u"path")), pageFolder = pathFromText(call.value(u"output"));
     const auto found = readSubmissions(path, {}, assignment);
     if (!found)
         return runError(found.error());
+    const GradingSettings settings = withOptions(settingsOfClass(found->submissions, assignment), call);
+    reportKeptSettings(settings, call, assignment);
+    const GradingOptions grading{.command = settings.command,
+                                 .build = settings.build,
+                                 .mainName = settings.mainName,
+                                 .request = options.base.request,
+                                 .journal = options.base.file.journal,
+                                 .seed = quint32(call.integer(u"seed")),
+                                 .requiresStrictDurability = settings.isStrict,
+                                 .givesPartialCredit = settings.givesPartialCredit,
+                                 .isUnconfined = call.has(u"unconfined"),
+                                 .assignment = &assignment};
+    if (const auto checked = checkGradingOptions(grading); !checked)
+        return usageError(checked.error().text());
+    const FeedbackFolder pages(pathFromText(call.value(u"output")), {path, &assignment, found->submissions},
+                               call.has(u"force") ? FeedbackFolder::OtherWork::Replace : FeedbackFolder::OtherWork::Keep);
     std::optional<GradebookTarget> gradebook;
     if (call.has(u"gradebook")) {
-        const auto target = gradebookTarget(call, found->submissions, pageFolder);
+        const auto target = gradebookTarget(call, found->submissions, pages.gradebookPath());
         if (!target)
             return usageError(target.error().text());
         gradebook = *target;
     }
     if (const auto readable = GradeStore(assignment).checkReadable(); !readable)
         complain(CommandLineText::tr("warning: %1").arg(readable.error().text()));
-    const auto programs = std::ranges::count_if(
+    const bool hasPrograms = std::ranges::any_of(
         found->submissions, [&grading](const Submission &submission) { return hasProgramToRun(submission, grading); });
-    if (programs == 0) {
+    if (!hasPrograms) {
         QList<GradeRecord> grades;
         for (const Submission &submission : found->submissions) {
             grades << testedRecord(submission, grading);
             addReview(grades.last(), GradeStore(assignment).readReview(submission));
         }
-        printGrades(grades, call, options);
+        printGrades(grades, assignment, call, options);
         complain(noProgramAdvice(call, path));
         return found->damage ? runError(*found->damage) : ExitUnexpected;
     }
-    if (!confirmGrading(call, programs)) {
-        complain(CommandLineText::tr("cancelled; no program was run"));
-        return ExitCouldNotRun;
-    }
-    if (const auto created = createFolder(pageFolder); !created)
-        return runError(created.error());
-    const int code = GradingRun(call, options, found->submissions, pageFolder, gradebook).run(grading);
+    if (const auto checked = pages.check(gradebook.has_value()); !checked)
+        return usageError(checked.error().text() + u' ' +
+                          CommandLineText::tr("Choose another folder with --output, or add --force to replace files there."));
+    if (!grading.isUnconfined && !canConfine())
+        return usageError(
+            unconfinedGradingText() + u' ' +
+            CommandLineText::tr("Nothing was run. If you trust them, or this is a virtual machine, add --unconfined."));
+    if (const auto claimed = pages.claim(); !claimed)
+        return runError(claimed.error());
+    const int code = GradingRun(call, options, assignment, found->submissions, pages, gradebook).run(grading);
     return found->damage ? runError(*found->damage) : code;
 }
 

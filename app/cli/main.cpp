@@ -7,6 +7,7 @@
 #include "support/i18n/contexts.h"
 #include "support/i18n/language.h"
 #include "support/platform/console.h"
+#include "support/platform/datafolder.h"
 #include "support/platform/death.h"
 
 #include <QCoreApplication>
@@ -101,6 +102,7 @@ int main(int argc, char *argv[])
 #ifdef Q_OS_UNIX
     std::signal(SIGXFSZ, SIG_IGN); // Exceeding the file size limit is then reported as a write error.
 #endif
+    ignoreMissingTemporaryFolder();
     disableSqliteMemoryStatistics();
     useUtf8Console();
     Language::use(Language::fromLocale());

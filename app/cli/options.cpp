@@ -2,6 +2,7 @@
 
 #include "cli/invocation.h"
 #include "cli/output.h"
+#include "cli/replacing.h"
 #include "cli/saverun.h"
 #include "cli/suggestion.h"
 #include "cli/textlayout.h"
@@ -119,6 +120,7 @@ Result<Options> Options::read(const Invocation &call)
         if (const QFileInfo folder(options.keep); typed.isEmpty() || (folder.exists() && !folder.isDir()))
             return badArgument(CommandLineText::tr("--%1: “%2” is not a folder").arg(u"keep-files", typed));
     }
+    options.force = call.has(u"force");
     options.saveRun = call.value(u"save-run");
     if (call.command().words().value(0) == u"page") {
         options.page = call.value(u"output");
@@ -128,9 +130,10 @@ Result<Options> Options::read(const Invocation &call)
         if (options.page == u"-" && options.saveRun == u"-")
             return badArgument(CommandLineText::tr("only one file can go to standard output"));
     }
+    const OutputKind kind = call.command().name == u"page" ? OutputKind::Lecture : OutputKind::Runs;
     for (const QString &path : {options.saveRun, options.page}) {
-        if (const QString problem = problemOfSaveRun(path); !problem.isEmpty())
-            return badArgument(problem);
+        if (const auto allowed = checkRunsOutput(path, kind, options.force); !allowed)
+            return allowed.error();
     }
     return options;
 }

@@ -20,6 +20,7 @@ struct Options
     QString saveRun; ///< File for the runs, as typed; may be empty.
     QString page;    ///< The output of a page command, as typed; may be empty.
     bool masksPage = false;
+    bool force = false; ///< See replacing.h.
     std::optional<Counts> expect;
 
     static Result<Options> read(const Invocation &call);

@@ -1,7 +1,7 @@
 #include "cli/output.h"
 
+#include "cli/replacing.h"
 #include "export/sheet/sheet.h"
-#include "support/files/atomicwrite.h"
 #include "support/files/typedpath.h"
 #include "support/i18n/contexts.h"
 
@@ -50,15 +50,27 @@ ExitCode runError(const Error &error)
     return ExitCouldNotRun;
 }
 
+ExitCode reportErrors(const QList<Error> &errors)
+{
+    for (const Error &error : errors)
+        complain(error.text());
+    if (errors.isEmpty())
+        return ExitOk;
+    return errors.constFirst().code == ErrorCode::BadArgument ? ExitBadArguments : ExitCouldNotRun;
+}
+
 void warnIgnored(const QString &optionName, const QString &context)
 {
     complain(CommandLineText::tr("warning: --%1 has no effect on %2").arg(optionName, context));
 }
 
-Result<> writeOutput(const QString &typedPath, const QByteArray &bytes)
+Result<> writeOutput(const QString &typedPath, const QByteArray &bytes, bool force)
 {
-    if (typedPath != u"-")
-        return writeWhole(pathFromText(typedPath), bytes);
+    if (typedPath != u"-") {
+        const QString path = pathFromText(typedPath);
+        const QList<Error> errors = writeOutputs({{{path, bytes}}}, {path}, force);
+        return errors.isEmpty() ? Result<>(Done{}) : errors.constFirst();
+    }
 #ifdef Q_OS_WIN
     _setmode(_fileno(stdout), _O_BINARY);
 #endif

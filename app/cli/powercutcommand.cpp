@@ -1,5 +1,6 @@
 #include "cli/handlers.h"
 #include "cli/progressline.h"
+#include "cli/replacing.h"
 #include "export/sheet/powercutsheets.h"
 #include "support/files/typedpath.h"
 #include "support/i18n/contexts.h"
@@ -22,9 +23,8 @@ QString problemOfKeepState(const Invocation &call)
     const QFileInfo folder(pathFromText(typed));
     if (folder.exists() && !folder.isDir())
         return CommandLineText::tr("--%1: “%2” is not a folder").arg(u"keep-state", typed);
-    if (QDir(folder.filePath()).exists(QStringLiteral("lab.sqlite")))
-        return CommandLineText::tr("--keep-state: “%1” already contains lab.sqlite; choose another folder").arg(typed);
-    return {};
+    const auto allowed = checkLabFileNames({QDir(folder.filePath()).filePath(QStringLiteral("lab.sqlite"))}, call.has(u"force"));
+    return allowed ? QString() : allowed.error().text();
 }
 
 Result<QList<Cut>> cutsFor(const Trace &trace, const QString &word)

@@ -83,15 +83,19 @@ Result<QStringList> writeNewFiles(const QString &name, const QString &path)
 
 int attackProgramCommand(const Invocation &call, const Options &options)
 {
-    const auto command = ProgramCommand::fromText(call.value(u"program"));
+    if (call.has(u"strict-durability") && call.has(u"lenient-durability"))
+        return usageError(CommandLineText::tr("use either --strict-durability or --lenient-durability"));
+    auto command = ProgramCommand::fromText(call.value(u"program"));
     if (!command)
         return usageError(command.error().text());
+    if (call.has(u"unconfined"))
+        command->sandbox.trust = ProgramSandbox::Trust::Full;
     return testAndReport({.command = *command,
                           .request = options.base.request,
                           .journal = options.base.file.journal,
                           .folder = {},
-                          .cutsPower = call.has(u"power-cut") || call.has(u"strict-durability"),
-                          .requiresStrictDurability = call.has(u"strict-durability"),
+                          .cutsPower = true,
+                          .requiresStrictDurability = !call.has(u"lenient-durability"),
                           .seed = quint32(call.integer(u"seed")),
                           .tracers = tracersNamed(call.value(u"tracer"))},
                          call, options);

@@ -23,10 +23,9 @@ struct RunsOutput
 };
 
 /// Writes all the outputs or none.
-bool saveAndReport(const QList<RunsOutput> &outputs)
+ExitCode saveAndReport(const QList<RunsOutput> &outputs, bool force)
 {
-    QList<Error> errors;
-    QStringList messages;
+    QStringList paths, messages;
     FileSet set;
     QByteArray standardOutput;
     for (const auto &[isPage, typedPath, runs] : outputs) {
@@ -38,41 +37,34 @@ bool saveAndReport(const QList<RunsOutput> &outputs)
         }
         const QString path = typedPath == u"-" ? typedPath : pathFromText(typedPath);
         const auto data = isPage ? webPage(runs) : runFileData(runs, path);
-        if (!data) {
-            errors << data.error();
-        } else if (typedPath == u"-") {
+        if (!data)
+            return runError(data.error());
+        if (typedPath == u"-") {
             standardOutput = *data;
         } else {
             set.files.removeIf([&path](const OutputFile &file) { return file.path == path; });
             set.files.append({path, *data});
+            paths << path;
             messages << (isPage ? CommandLineText::tr("Web page saved. Open it in a browser: %1").arg(typedPath)
                                 : CommandLineText::tr("Runs saved. To view them: retrylab %1").arg(shellWord(typedPath)));
         }
     }
-    if (errors.isEmpty())
-        errors = writeFiles(set);
-    for (const Error &error : std::as_const(errors))
-        complain(error.text());
-    if (!errors.isEmpty())
-        return false;
+    if (const QList<Error> errors = writeOutputs(set, paths, force); !errors.isEmpty())
+        return reportErrors(errors);
     for (const QString &message : std::as_const(messages))
         complain(message);
-    return standardOutput.isEmpty() || writeOutput(QStringLiteral("-"), standardOutput);
+    return standardOutput.isEmpty() || writeOutput(QStringLiteral("-"), standardOutput) ? ExitOk : ExitCouldNotRun;
 }
 
 } // namespace
 
-QString problemOfSaveRun(const QString &typedPath)
+Result<> checkRunsOutput(const QString &typedPath, OutputKind kind, bool force)
 {
     if (typedPath.isEmpty() || typedPath == u"-")
-        return {};
-    const QFileInfo file(pathFromText(typedPath));
-    if (!QFileInfo(file.absolutePath()).isDir())
-        return CommandLineText::tr("the folder for “%1” does not exist").arg(typedPath);
-    if (file.exists() && !isRunFile(file.filePath()))
-        return CommandLineText::tr("“%1” already exists and is not a file of saved runs, so it was not overwritten")
-            .arg(typedPath);
-    return {};
+        return Done{};
+    if (!QFileInfo(QFileInfo(pathFromText(typedPath)).absolutePath()).isDir())
+        return badArgument(CommandLineText::tr("the folder for “%1” does not exist").arg(typedPath));
+    return checkOutputName(typedPath, kind, force);
 }
 
 bool isPageName(const QString &typedPath)
@@ -87,7 +79,8 @@ bool saveRequestedRuns(const Options &options, const QList<Recording> &runs)
         recorded.append({run});
         forPage.append({options.masksPage ? masked(run) : run});
     }
-    return saveAndReport({{isPageName(options.saveRun), options.saveRun, recorded}, {true, options.page, forPage}});
+    const QList<RunsOutput> outputs{{isPageName(options.saveRun), options.saveRun, recorded}, {true, options.page, forPage}};
+    return saveAndReport(outputs, options.force) == ExitOk;
 }
 
 int pageCommand(const Invocation &call, const Options &options)
@@ -103,7 +96,7 @@ int pageCommand(const Invocation &call, const Options &options)
     const auto steps = withComputedSlides(*runs);
     if (!steps)
         return runError(steps.error());
-    return saveAndReport({{true, options.page, *steps}}) ? ExitOk : ExitCouldNotRun;
+    return saveAndReport({{true, options.page, *steps}}, options.force);
 }
 
 } // namespace retrylab

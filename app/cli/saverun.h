@@ -1,12 +1,13 @@
 #pragma once
 
 #include "cli/options.h"
+#include "cli/replacing.h"
 #include "model/events/event.h"
 
 namespace retrylab {
 
-/// Why runs cannot be saved to this path, checked before anything runs. Empty if they can, or if the path is empty.
-QString problemOfSaveRun(const QString &typedPath);
+/// Checks a name before anything runs. An empty one passes.
+Result<> checkRunsOutput(const QString &typedPath, OutputKind kind, bool force);
 bool isPageName(const QString &typedPath);
 
 /// Writes the files that --save-run and `page -o` ask for, and says so on standard error. Returns false after reporting an error.

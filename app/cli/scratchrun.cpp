@@ -13,7 +13,7 @@ Result<std::unique_ptr<ScratchRun>> ScratchRun::make(const Experiment &experimen
     std::unique_ptr<ScratchRun> scratch(new ScratchRun);
     scratch->m_pool.forkWorkers();
     scratch->m_pool.replenish();
-    const auto folder = WorkFolder::make(options.keep);
+    const auto folder = WorkFolder::make(options.keep, {name}, options.force);
     if (!folder)
         return folder.error();
     scratch->m_folder = *folder;

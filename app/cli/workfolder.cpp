@@ -1,11 +1,15 @@
 #include "cli/workfolder.h"
 
 #include "cli/output.h"
+#include "cli/replacing.h"
+#include "simulation/engine/runexecutor.h"
 #include "support/files/writeerror.h"
 #include "support/i18n/contexts.h"
 
 #include <QDir>
 #include <QFileInfo>
+
+#include <utility>
 
 namespace retrylab {
 
@@ -26,6 +30,22 @@ Result<std::shared_ptr<WorkFolder>> WorkFolder::make(const QString &keep)
             complain(CommandLineText::tr("created the folder %1").arg(QDir::toNativeSeparators(keep)));
     }
     return folder;
+}
+
+Result<std::shared_ptr<WorkFolder>> WorkFolder::make(const QString &keep, const QStringList &labNames, bool force)
+{
+    if (keep.isEmpty())
+        return make(keep);
+    QStringList taken;
+    for (const QString &name : labNames) {
+        if (const QString path = QDir(keep).filePath(name + QStringLiteral(".sqlite")); QFileInfo::exists(path))
+            taken << path;
+    }
+    if (const auto allowed = checkLabFileNames(taken, force); !allowed)
+        return allowed.error();
+    for (const QString &path : std::as_const(taken))
+        removeLabFiles(path);
+    return make(keep);
 }
 
 } // namespace retrylab

@@ -3,6 +3,8 @@
 #include "storage/labfile/scratchfolder.h"
 #include "support/base/error.h"
 
+#include <QStringList>
+
 #include <memory>
 
 namespace retrylab {
@@ -12,6 +14,8 @@ class WorkFolder
 {
 public:
     static Result<std::shared_ptr<WorkFolder>> make(const QString &keep);
+    /// Also makes sure that the folder has no lab file NAME.sqlite for any of these names. Only `force` removes one.
+    static Result<std::shared_ptr<WorkFolder>> make(const QString &keep, const QStringList &labNames, bool force);
     QString path() const { return m_path; }
 
 private:

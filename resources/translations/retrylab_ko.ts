@@ -1063,10 +1063,6 @@
         <translation>--keep-state에는 행 번호와 폴더가 필요합니다</translation>
     </message>
     <message>
-        <source>--keep-state: “%1” already contains lab.sqlite; choose another folder</source>
-        <translation>--keep-state: ‘%1’ 폴더에 lab.sqlite가 이미 있습니다. 다른 폴더를 고르세요</translation>
-    </message>
-    <message>
         <source>--cut: invalid value “%1”; expected all, ack1 to ack%2, or 0 to %3</source>
         <translation>--cut: 잘못된 값 ‘%1’. all, ack1~ack%2, 0~%3 중 하나여야 합니다</translation>
     </message>
@@ -1125,10 +1121,6 @@
     <message>
         <source>the folder for “%1” does not exist</source>
         <translation>‘%1’ 파일을 저장할 폴더가 없습니다</translation>
-    </message>
-    <message>
-        <source>“%1” already exists and is not a file of saved runs, so it was not overwritten</source>
-        <translation>‘%1’ 파일이 이미 있으며, 실행을 저장한 파일이 아니므로 덮어쓰지 않았습니다</translation>
     </message>
     <message>
         <source>Runs saved. To view them: retrylab %1</source>
@@ -1651,10 +1643,6 @@
         <translation>다음 종료 지점에는 도달하지 않아 강제 종료가 없었습니다: %1.</translation>
     </message>
     <message>
-        <source>Save the runs in the table to this file, for step-by-step replay in the window. Use the extension .html to save a web page. An existing file of runs is replaced.</source>
-        <translation>표의 실행을 이 파일에 저장합니다. 창에서 한 단계씩 재생할 수 있습니다. 확장자가 .html이면 웹 페이지로 저장합니다. 실행을 저장한 파일이 이미 있으면 덮어씁니다.</translation>
-    </message>
-    <message>
         <source>How the external service fails: down for the whole run, or a crash on its first call.</source>
         <translation>외부 서비스의 장애: 실행 내내 중단되거나, 첫 호출에서 비정상 종료됩니다.</translation>
     </message>
@@ -1839,10 +1827,6 @@
         <translation>학생이 파일을 여러 개 제출했을 때 실행할 메인 파일의 이름.</translation>
     </message>
     <message>
-        <source>Do not ask for confirmation in a terminal.</source>
-        <translation>터미널에서 실행 여부를 묻지 않습니다.</translation>
-    </message>
-    <message>
         <source>Start CSV output with a UTF-8 byte-order mark, for Excel.</source>
         <translation>Excel에서 열 수 있도록 CSV 출력 앞에 UTF-8 바이트 순서 표시(BOM)를 붙입니다.</translation>
     </message>
@@ -1855,20 +1839,12 @@
         <translation>경고: %1</translation>
     </message>
     <message>
-        <source>Programs to run: %1. Continue? [y/N]</source>
-        <translation>프로그램 %1개를 실행합니다. 계속할까요? [y/N]</translation>
-    </message>
-    <message>
         <source>grading %1 of %2: %3</source>
         <translation>채점 중(%1/%2): %3</translation>
     </message>
     <message>
         <source>--bom requires --format csv</source>
         <translation>--bom은 --format csv와 함께 사용해야 합니다</translation>
-    </message>
-    <message>
-        <source>cancelled; no program was run</source>
-        <translation>취소했습니다. 프로그램을 실행하지 않았습니다</translation>
     </message>
     <message>
         <source>Output file, or a folder for figures or notes.</source>
@@ -1895,10 +1871,6 @@
         <translation>메모리가 부족하여 명령을 마칠 수 없습니다</translation>
     </message>
     <message>
-        <source>Simulate power cuts, and require the last commit to survive too. DELETE mode then needs synchronous=EXTRA.</source>
-        <translation>전원 차단을 시뮬레이션하고, 마지막 커밋까지 남아야 통과로 봅니다. DELETE 모드에서는 synchronous=EXTRA가 필요합니다.</translation>
-    </message>
-    <message>
         <source>To finish, grade a folder with these students: %1</source>
         <translation>마저 채점하려면 다음 학생만 모은 폴더를 채점하세요: %1</translation>
     </message>
@@ -1917,10 +1889,6 @@
     <message>
         <source>cells decided: %1 of %2</source>
         <translation>판정한 칸: %2개 중 %1개</translation>
-    </message>
-    <message>
-        <source>The assignment.</source>
-        <translation>과제.</translation>
     </message>
     <message>
         <source>test a Python file as the course does</source>
@@ -1957,14 +1925,6 @@
     <message>
         <source>The column of the gradebook to fill in, if it has several.</source>
         <translation>성적부에 점수 열이 여러 개일 때 채울 열.</translation>
-    </message>
-    <message>
-        <source>Require the last commit to survive a power cut too, as the course does. This is the default with --gradebook or --assignment.</source>
-        <translation>학습 과정에서처럼 전원 차단 뒤에 마지막 커밋까지 남아야 통과합니다. --gradebook이나 --assignment를 지정했을 때의 기본값입니다.</translation>
-    </message>
-    <message>
-        <source>Accept SQLite’s defaults, with which a power cut can undo the last commit. This is the default otherwise.</source>
-        <translation>전원 차단으로 마지막 커밋이 취소될 수 있는 SQLite의 기본 설정도 인정합니다. 그 밖의 경우의 기본값입니다.</translation>
     </message>
     <message>
         <source>the gradebook has no column “%1” for scores; use one of these:</source>
@@ -2043,10 +2003,6 @@
         <translation>과제의 Python 시작 코드를 만들고 맨 위에 과제 설명을 넣습니다. outbox, payment, client 과제에서는 Python만으로 실행해 볼 수 있도록 services.py도 같은 폴더에 만듭니다. http를 지정하면 Flask와 PostgreSQL을 쓰는 멱등한 웹 서비스를 만듭니다. 기존 파일은 덮어쓰지 않습니다.</translation>
     </message>
     <message>
-        <source>Score the outbox, payment or client by the fraction of its task’s rules that it meets. Otherwise, its score is 0 or 1.</source>
-        <translation>아웃박스, 결제, 클라이언트의 점수를 과제의 규칙 중 충족한 비율로 매깁니다. 지정하지 않으면 점수는 0 또는 1입니다.</translation>
-    </message>
-    <message>
         <source>kill a worker in three ways, and retry</source>
         <translation>worker를 세 가지 방식으로 강제 종료한 뒤 재시도합니다</translation>
     </message>
@@ -2063,16 +2019,76 @@
         <translation>Python 파일에 과제의 모든 검사를 실행하며, services 모듈은 직접 제공합니다. 출력 형식과 종료 코드는 attack --program과 같습니다. 실패를 찾으면 1, 파일이나 Python이 없으면 2, 테스트를 실행할 수 없으면 3입니다.</translation>
     </message>
     <message>
-        <source>Tests each student’s program with all checks of the assignment. Prints one row per student and writes a feedback page for each. The programs run with your permissions, without a sandbox. The exit code is 0 whatever the scores, 1 if no program is found, 2 for a usage error, and 3 if a problem on this computer prevented a grade.</source>
-        <translation>각 학생의 프로그램에 과제의 모든 검사를 실행합니다. 학생마다 한 행을 출력하고 피드백 페이지를 만듭니다. 프로그램은 샌드박스 없이 사용자의 권한으로 실행됩니다. 종료 코드는 점수와 관계없이 0이며, 프로그램이 없으면 1, 사용법이 틀리면 2, 이 컴퓨터의 문제로 채점하지 못한 학생이 있으면 3입니다.</translation>
-    </message>
-    <message>
-        <source>Some programs pass only the lenient durability rule. Add --strict-durability to grade as the course and the window do.</source>
-        <translation>완화된 지속성 기준만 통과한 프로그램이 있습니다. 학습 과정이나 창과 같은 기준으로 채점하려면 --strict-durability를 지정하세요.</translation>
-    </message>
-    <message>
         <source>A lab file, saved runs or a class download. A missing lab file is created.</source>
         <translation>실험 파일, 저장한 실행 기록 또는 학급의 제출물 묶음. 실험 파일이 없으면 새로 만듭니다.</translation>
+    </message>
+    <message>
+        <source>Save the runs in the table to this file, for step-by-step replay in the window. Use the extension .html to save a web page.</source>
+        <translation>표의 실행을 이 파일에 저장합니다. 창에서 한 단계씩 재생할 수 있습니다. 확장자가 .html이면 웹 페이지로 저장합니다.</translation>
+    </message>
+    <message>
+        <source>Require every acknowledged job to survive a power cut. This is the default.</source>
+        <translation>성공으로 응답한 작업은 전원이 차단되어도 모두 남아야 통과합니다. 기본값입니다.</translation>
+    </message>
+    <message>
+        <source>Accept SQLite’s defaults, with which a power cut can undo the last commit.</source>
+        <translation>전원 차단으로 마지막 커밋이 취소될 수 있는 SQLite의 기본 설정도 인정합니다.</translation>
+    </message>
+    <message>
+        <source>Simulate power cuts. This is the default.</source>
+        <translation>전원 차단을 시뮬레이션합니다. 기본값입니다.</translation>
+    </message>
+    <message>
+        <source>Let the program change any of your files.</source>
+        <translation>프로그램이 사용자의 어떤 파일이든 바꿀 수 있게 합니다.</translation>
+    </message>
+    <message>
+        <source>Score the outbox, payment or client by the fraction of its task’s rules that it meets. This is the default for a new class.</source>
+        <translation>아웃박스, 결제, 클라이언트의 점수를 과제의 규칙 중 충족한 비율로 매깁니다. 새 학급의 기본값입니다.</translation>
+    </message>
+    <message>
+        <source>Score the outbox, payment or client as 0 or 1.</source>
+        <translation>아웃박스, 결제, 클라이언트의 점수를 0 또는 1로 매깁니다.</translation>
+    </message>
+    <message>
+        <source>Run the programs with your permissions and environment variables. They can then read, change and delete your files.</source>
+        <translation>프로그램을 사용자의 권한과 환경 변수로 실행합니다. 프로그램이 사용자의 파일을 읽거나 바꾸거나 삭제할 수 있습니다.</translation>
+    </message>
+    <message>
+        <source>Replace files in the feedback folder that belong to other work.</source>
+        <translation>피드백 폴더에 있는 다른 과제나 학급의 파일, 직접 고친 파일도 덮어씁니다.</translation>
+    </message>
+    <message>
+        <source>Tests each student’s program with all checks of the assignment. Prints one row per student and writes a feedback page for each. The exit code is 0 whatever the scores, 1 if no program is found, 2 for a usage error, and 3 if a problem on this computer prevented a grade.</source>
+        <translation>각 학생의 프로그램에 과제의 모든 검사를 실행합니다. 학생마다 한 행을 출력하고 피드백 페이지를 만듭니다. 종료 코드는 점수와 관계없이 0이며, 프로그램이 없으면 1, 사용법이 틀리면 2, 이 컴퓨터의 문제로 채점하지 못한 학생이 있으면 3입니다.</translation>
+    </message>
+    <message>
+        <source>This class keeps the settings of its saved results: %1</source>
+        <translation>이 학급에는 저장된 결과의 설정을 그대로 적용합니다: %1</translation>
+    </message>
+    <message>
+        <source>use either --partial-credit or --no-partial-credit</source>
+        <translation>--partial-credit과 --no-partial-credit 중 하나만 지정하세요</translation>
+    </message>
+    <message>
+        <source>Choose another folder with --output, or add --force to replace files there.</source>
+        <translation>--output으로 다른 폴더를 고르거나, 이 폴더의 파일을 덮어쓰려면 --force를 지정하세요.</translation>
+    </message>
+    <message>
+        <source>Nothing was run. If you trust them, or this is a virtual machine, add --unconfined.</source>
+        <translation>아무것도 실행하지 않았습니다. 믿을 수 있는 프로그램이거나 가상 머신이라면 --unconfined를 지정하세요.</translation>
+    </message>
+    <message>
+        <source>Nothing was written, because the output would replace %1. Choose another name, or use --force.</source>
+        <translation>%1 파일을 덮어쓰게 되므로 아무것도 저장하지 않았습니다. 다른 이름을 고르거나 --force를 지정하세요.</translation>
+    </message>
+    <message>
+        <source>Replace existing programs, lecture files, Office and Markdown files, and files whose names you did not type.</source>
+        <translation>이미 있는 프로그램, 강의 파일, Office 및 Markdown 파일과, 이름을 직접 입력하지 않은 파일도 덮어씁니다.</translation>
+    </message>
+    <message>
+        <source>The assignment. Default: the one that most programs are written for.</source>
+        <translation>과제. 기본값은 가장 많은 프로그램이 해당하는 과제입니다.</translation>
     </message>
 </context>
 <context>
@@ -7800,10 +7816,6 @@
         <translation>제출물에는 통과로 적혀 있지만 확인되지 않은 단계: %1.</translation>
     </message>
     <message>
-        <source>Grading runs the students’ programs on this computer with your permissions, without a sandbox. A program can read, change or delete your files and use the network. Unless you trust the code, grade in a container or virtual machine.</source>
-        <translation>채점하면 학생들의 프로그램이 이 컴퓨터에서 샌드박스 없이 사용자의 권한으로 실행됩니다. 프로그램은 사용자의 파일을 읽거나 바꾸거나 삭제할 수 있고 네트워크도 사용할 수 있습니다. 코드를 신뢰할 수 없다면 컨테이너나 가상 머신에서 채점하세요.</translation>
-    </message>
-    <message>
         <source>Check “%1” failed: %2.</source>
         <translation>‘%1’ 검사 실패: %2.</translation>
     </message>
@@ -9244,10 +9256,6 @@
         <translation>submit()을 직접 호출했으며, 다음 줄은 실행하지 않았습니다: %1.</translation>
     </message>
     <message>
-        <source>This program fails the strict rule (--strict-durability).</source>
-        <translation>이 프로그램은 엄격한 기준(--strict-durability)으로는 실패합니다.</translation>
-    </message>
-    <message>
         <source>Saved %1. The column “%2” is out of %4. Number of scores written: %3.</source>
         <translation>%1에 저장했습니다. ‘%2’ 열에 %3명의 점수를 %4점 만점으로 환산해 넣었습니다.</translation>
     </message>
@@ -9286,14 +9294,6 @@
     <message>
         <source>Left out of the copy, because they have no student ID: %1</source>
         <translation>학생 ID가 없어서 사본에서 뺀 행: %1</translation>
-    </message>
-    <message>
-        <source>The copy has only this assignment’s column, so importing it cannot change other assignments.</source>
-        <translation>사본에는 이 과제의 열만 있으므로, 가져와도 다른 과제의 성적은 바뀌지 않습니다.</translation>
-    </message>
-    <message>
-        <source>Its title there is “%1”, because Canvas would skip the original as one of its totals.</source>
-        <translation>원래 제목은 Canvas가 합계 열로 보고 건너뛰므로, 사본에서는 ‘%1’(으)로 바꾸었습니다.</translation>
     </message>
     <message>
         <source>The sheet was not in UTF-8, and was read as %1. If text in the copy looks wrong, save the sheet as CSV UTF-8 and fill it in again.</source>
@@ -9364,10 +9364,6 @@
         <translation>머리글인 %1행에 성적 열이 없습니다. 워크시트를 다시 내려받으세요.</translation>
     </message>
     <message>
-        <source>If anyone has graded this assignment since you downloaded the sheet, download it again and fill in the new one. An old sheet restores its old grades.</source>
-        <translation>성적부를 내려받은 뒤에 누군가 이 과제를 채점했다면, 다시 내려받아 새 파일을 채우세요. 예전 파일을 올리면 예전 성적으로 돌아갑니다.</translation>
-    </message>
-    <message>
         <source>On the assignment’s submissions page, choose “Upload grading worksheet” and add the copy. Moodle must be in the worksheet’s language.</source>
         <translation>과제의 제출물 페이지에서 ‘채점 워크시트를 업로드’(Upload grading worksheet)를 선택하고 사본을 추가하세요. Moodle의 언어가 워크시트와 같아야 합니다.</translation>
     </message>
@@ -9402,10 +9398,6 @@
     <message>
         <source>Moodle will reject this copy, because the sheet lacks the column “Last modified (grade)”. Download the worksheet again, and keep all its columns.</source>
         <translation>‘마지막 수정됨(성적)’ 열이 없어서 Moodle이 이 사본을 받지 않습니다. 워크시트를 다시 내려받고 열을 지우지 마세요.</translation>
-    </message>
-    <message>
-        <source>Moodle will skip these scores, because the worksheet says that their grades cannot be changed: %1</source>
-        <translation>워크시트에 성적을 바꿀 수 없다고 되어 있어서 Moodle이 점수를 건너뛸 학생: %1</translation>
     </message>
     <message>
         <source>No student matches by both number and name. For example, row %1 is “%2”, but the download has “%3” with that number. Download the submissions and the sheet again from the same assignment, and keep the sheet’s columns as they are.</source>
@@ -9700,10 +9692,6 @@
         <translation>다음 학생은 제출물에 다른 이름이 붙어 있습니다. 그룹 이름이라면, 학생별로 채점하는 과제가 아닌 한 Canvas가 나머지 구성원에게 점수를 복사합니다. 가져온 뒤에 확인하세요: %1</translation>
     </message>
     <message>
-        <source>Some versions of Moodle skip a score of 0, and keep the earlier grade. Check these after the upload, and enter the 0 by hand if needed: %1</source>
-        <translation>Moodle의 일부 버전은 0점을 건너뛰고 기존 성적을 남깁니다. 업로드한 뒤 다음 학생을 확인하고, 필요하면 0점을 직접 입력하세요: %1</translation>
-    </message>
-    <message>
         <source>Both processes handled the same request, and both inserted a job.</source>
         <translation>두 프로세스가 같은 요청을 처리해서 둘 다 작업을 삽입했습니다.</translation>
     </message>
@@ -9770,6 +9758,66 @@
     <message>
         <source>A series of lost replies</source>
         <translation>응답이 잇따라 유실되면</translation>
+    </message>
+    <message>
+        <source>Scores that the sheet already has, and that the copy leaves out: %1</source>
+        <translation>성적부에 이미 같은 점수가 있어 사본에서 뺀 학생: %1</translation>
+    </message>
+    <message>
+        <source>Left unchanged, because the worksheet says that their grades cannot be changed: %1</source>
+        <translation>워크시트에 성적을 바꿀 수 없다고 되어 있어 그대로 둔 학생: %1</translation>
+    </message>
+    <message>
+        <source>The column’s title in the copy is “%1”, because Canvas would skip the original as one of its totals.</source>
+        <translation>원래 열 제목은 Canvas가 합계 열로 보고 건너뛰므로, 사본에서는 ‘%1’(으)로 바꾸었습니다.</translation>
+    </message>
+    <message>
+        <source>%1 was not replaced, because it has been edited or was not written for this class.</source>
+        <translation>%1 파일은 직접 고쳤거나 이 학급을 채점하며 만든 파일이 아니므로 덮어쓰지 않았습니다.</translation>
+    </message>
+    <message>
+        <source>The folder %1 has feedback for another assignment or class, or from an earlier Retry Lab.</source>
+        <translation>%1 폴더에는 다른 과제나 학급의 피드백, 또는 이전 버전의 Retry Lab이 만든 피드백이 있습니다.</translation>
+    </message>
+    <message>
+        <source>Retry Lab cannot confine programs on this computer. The students’ programs could read, change or delete your files, and use the network.</source>
+        <translation>이 컴퓨터에서는 프로그램을 격리할 수 없습니다. 학생의 프로그램이 사용자의 파일을 읽거나 바꾸거나 삭제할 수 있고, 네트워크도 사용할 수 있습니다.</translation>
+    </message>
+    <message>
+        <source>This program fails the strict durability rule.</source>
+        <translation>이 프로그램은 엄격한 지속성 기준을 통과하지 못합니다.</translation>
+    </message>
+    <message>
+        <source>The program was refused a socket. A graded program can use no sockets, so it cannot be a server or use the network.</source>
+        <translation>프로그램의 소켓 사용이 거부되었습니다. 채점 중에는 소켓을 쓸 수 없으므로 서버로 동작하거나 네트워크를 사용할 수 없습니다.</translation>
+    </message>
+    <message>
+        <source>The program was refused an access.</source>
+        <translation>프로그램의 접근이 거부되었습니다.</translation>
+    </message>
+    <message>
+        <source>The program was refused access to %1.</source>
+        <translation>프로그램이 %1에 접근하려다 거부되었습니다.</translation>
+    </message>
+    <message>
+        <source>A graded program can use only its own files, and no sockets.</source>
+        <translation>채점 중인 프로그램은 자신의 파일에만 접근할 수 있고, 소켓은 사용할 수 없습니다.</translation>
+    </message>
+    <message>
+        <source>A tested program can write only beside the database and in its private folders.</source>
+        <translation>테스트 중인 프로그램은 데이터베이스가 있는 폴더와 전용 폴더에만 쓸 수 있습니다.</translation>
+    </message>
+    <message>
+        <source>A score of 0 is written as %1, because Moodle skips a plain 0.</source>
+        <translation>Moodle은 0을 건너뛰므로 0점은 다음 값으로 적었습니다: %1</translation>
+    </message>
+    <message>
+        <source>The earlier %1 was removed, because its scores may be out of date.</source>
+        <translation>이전 %1 파일은 점수가 맞지 않을 수 있어 삭제했습니다.</translation>
+    </message>
+    <message>
+        <source>A graded program can use only its own files.</source>
+        <translation>채점 중인 프로그램은 자신의 파일에만 접근할 수 있습니다.</translation>
     </message>
 </context>
 <context>
@@ -14340,10 +14388,6 @@
         <translation>아직 채점하지 않았습니다.</translation>
     </message>
     <message>
-        <source>Grade programs…</source>
-        <translation>프로그램 채점…</translation>
-    </message>
-    <message>
         <source>Export CSV…</source>
         <translation>CSV 내보내기…</translation>
     </message>
@@ -14354,10 +14398,6 @@
     <message>
         <source>Grading progress</source>
         <translation>채점 진행률</translation>
-    </message>
-    <message>
-        <source>Continue grading…</source>
-        <translation>이어서 채점…</translation>
     </message>
     <message>
         <source>These grades are for the previous settings. Grade again to apply the new ones.</source>
@@ -14402,6 +14442,22 @@
     <message>
         <source>Test results that will be replaced: %1. Their scores may change, but the scores and comments that you entered are kept.</source>
         <translation>테스트 결과 %1건이 새 결과로 바뀌므로 점수가 달라질 수 있습니다. 직접 입력한 점수와 의견은 유지됩니다.</translation>
+    </message>
+    <message>
+        <source>Unless you trust them, grade in a virtual machine.</source>
+        <translation>믿을 수 없는 프로그램은 가상 머신에서 채점하세요.</translation>
+    </message>
+    <message>
+        <source>Choose another folder.</source>
+        <translation>다른 폴더를 고르세요.</translation>
+    </message>
+    <message>
+        <source>Continue grading</source>
+        <translation>이어서 채점</translation>
+    </message>
+    <message>
+        <source>Grade programs</source>
+        <translation>프로그램 채점</translation>
     </message>
 </context>
 <context>

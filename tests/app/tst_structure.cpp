@@ -45,7 +45,8 @@ class TestStructure : public QObject
           {"storage"},
           {"support"}}},
         {"app/classroom", {{"gradebook"}, {"grading"}, {"results"}}},
-        {"app/handlers", {{"stages", "interactive"}, {"report"}, {"assignments"}, {"checks"}, {"files"}, {"tracing"}}},
+        {"app/handlers",
+         {{"stages", "interactive"}, {"report"}, {"assignments"}, {"checks"}, {"files"}, {"tracing"}, {"sandbox"}}},
         {"app/handlers/tracing", {{"preload"}}},
         {"app/course", {{"progress", "puzzles"}, {"lessons"}}},
         {"app/export", {{"webpage"}, {"lecture", "office"}, {"codegen", "runfile", "sheet", "zip"}}},
@@ -164,6 +165,14 @@ private Q_SLOTS:
             for (const QString &header : matchesIn(file, "^#include <(Q.+?)>"))
                 QVERIFY2(qt.exists("QtCore/" + header) || qt.exists("QtSql/" + header), qPrintable(file + " includes " + header));
         }
+    }
+
+    void onlyOneFunctionDeletesFolders()
+    {
+        const QString deleters = R"(^(?!\s*//).*\b(removeRecursively|QTemporaryDir|remove_all|rmpath|nftw|SHFileOperationW?)\b)";
+        QVERIFY(!matchesIn("tests/app/tst_installed.cpp", deleters).isEmpty());
+        for (const QString &file : filesIn({"app", "ui"}))
+            QVERIFY2(matchesIn(file, deleters).isEmpty(), qPrintable(file + " must use removeOwnFolder() or a ScratchFolder"));
     }
 
     void everyFileHasItsFolder()

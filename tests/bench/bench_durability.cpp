@@ -3,6 +3,7 @@
 #include "trafficwindow.h"
 
 #include <QElapsedTimer>
+#include <QTemporaryDir>
 #include <QTextStream>
 
 #include <algorithm>

@@ -6,6 +6,7 @@
 #include "pages/lecture/editor/slidepreview.h"
 #include "support/classfolder.h"
 #include "support/stagesolution.h"
+#include "ui/pages/classroom/startgrading.h"
 #include "ui/window/windowtest.h"
 #include "views/guarantees/guaranteepanel.h"
 #include "widgets/elidedlabel.h"
@@ -167,9 +168,7 @@ private Q_SLOTS:
         window.resize(kSize);
         window.show();
         QTRY_VERIFY(window.findChild<QPushButton *>("gradePrograms"));
-        clickIn(window, "gradePrograms");
-        clickIn(window, "confirmGrading");
-        QTRY_VERIFY(!window.findChild<QMessageBox *>());
+        startGradingIn(window);
         QTRY_VERIFY(window.findChild<QLineEdit *>("gradeCommand")->isEnabled());
         clickIn(window, "nextToReview");
         save(window, "grading");

@@ -3,6 +3,7 @@
 #include "support/zipwriter.h"
 
 #include <QDir>
+#include <QDirIterator>
 #include <QFile>
 #include <QFileInfo>
 
@@ -20,11 +21,18 @@ inline QByteArray programTemplate(const QString &name)
     return bytesOfFile(QStringLiteral(RETRYLAB_SOURCE_DIR "/resources/program-template/") + name);
 }
 
-/// A Python statement that writes the process ID to a file. The file appears atomically.
+/// The content of the first file with this name below a folder, such as one that a program has written in its own $TMPDIR.
+inline QByteArray bytesOfFileBelow(const QString &folder, const QString &name)
+{
+    QDirIterator files(folder, {name}, QDir::Files, QDirIterator::Subdirectories);
+    return files.hasNext() ? bytesOfFile(files.next()) : QByteArray();
+}
+
+/// A Python statement that writes the process ID to a file, whose path may start with $TMPDIR. The file appears atomically.
 inline QByteArray markerStatement(const QString &path)
 {
-    return "import os; m = '" + path.toUtf8() +
-           "'; f = open(m + '~', 'w'); f.write(str(os.getpid())); f.close(); os.rename(m + '~', m)\n";
+    return "import os; m = os.path.expandvars('" + path.toUtf8() +
+           "'); f = open(m + '~', 'w'); f.write(str(os.getpid())); f.close(); os.rename(m + '~', m)\n";
 }
 
 /// Writes the members as files. A name that ends in "/" is an empty folder.

@@ -1,6 +1,7 @@
 #pragma once
 
 #include <QByteArray>
+#include <QByteArrayList>
 
 namespace retrylab {
 
@@ -12,6 +13,14 @@ inline const char *const
                        "\"Participant 7\",\"Ada L\",8,\"Submitted for grading\",%1,20.00,Yes,-,\"=1, \"\"two\"\"\r\nlines\"\n"
                        "\"Participant 8\",\"Ben K\",9,\"Submitted for grading\",%2,20.00,Yes,-,\n"
                        "\"Participant 9\",김하늘,7,\"No submission\",%3,20.00,Yes,-,\n";
+
+/// The columns of that worksheet that its copy keeps.
+inline const char
+    *const kMoodleCopy = "\xEF\xBB\xBF"
+                         "Identifier,\"Full name\",\"ID number\",Status,Grade,\"Maximum Grade\",\"Last modified (grade)\"\n"
+                         "\"Participant 7\",\"Ada L\",8,\"Submitted for grading\",%1,20.00,-\n"
+                         "\"Participant 8\",\"Ben K\",9,\"Submitted for grading\",%2,20.00,-\n"
+                         "\"Participant 9\",김하늘,7,\"No submission\",%3,20.00,-\n";
 
 /// With the rows of Canvas's exporter. In the column "Handler (502)", users 7, 8 and 9 have %1, %2 and %3.
 inline const char
@@ -33,6 +42,15 @@ inline const char *const kCanvasCopy = "Student,ID,SIS User ID,SIS Login ID,Sect
 inline QByteArray sheetWith(const char *sheet, const char *first = "", const char *second = "", const char *third = "")
 {
     return QByteArray(sheet).replace("%1", first).replace("%2", second).replace("%3", third);
+}
+
+/// Like sheetWith(), without the rows that get no score.
+inline QByteArray copyWith(const char *copy, const char *first = "", const char *second = "", const char *third = "")
+{
+    const auto marked = [](const char *score) { return *score ? score : "absent"; };
+    QByteArrayList rows = sheetWith(copy, marked(first), marked(second), marked(third)).split('\n');
+    rows.removeIf([](const QByteArray &row) { return row.contains("absent"); });
+    return rows.join('\n');
 }
 
 } // namespace retrylab

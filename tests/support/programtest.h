@@ -5,6 +5,7 @@
 #include "handlers/checks/programstage.h"
 #include "handlers/report/failuretext.h"
 #include "handlers/report/programtext.h"
+#include "storage/labfile/scratchfolder.h"
 #include "support/sample.h"
 #include "support/tools.h"
 #include "support/waitlimit.h"
@@ -44,8 +45,8 @@ inline ProgramReport testProgram(const QString &commandText, ProgramAttackOption
     const auto command = ProgramCommand::fromText(commandText);
     if (!command)
         qFatal("%s", qPrintable(command.error().text()));
-    const QTemporaryDir folder;
-    options.command = *command;
+    const ScratchFolder folder;
+    options.command.argv = command->argv;
     options.folder = folder.path();
     if (options.request.rid.isEmpty())
         options.request = {QStringLiteral("reader-1"), QStringLiteral("request-7"), QStringLiteral("report")};

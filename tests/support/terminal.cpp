@@ -1,5 +1,6 @@
 #include "support/terminal.h"
 
+#include "support/landlock.h"
 #include "support/waitlimit.h"
 
 #include <QCoreApplication>
@@ -34,6 +35,13 @@ Ended runProgram(const QString &program, const QStringList &arguments)
     return ended(process);
 }
 
+QStringList agreeingToGrade(QStringList arguments)
+{
+    if (arguments.value(0) == u"grade" && !hasLandlock())
+        arguments.insert(1, QStringLiteral("--unconfined"));
+    return arguments;
+}
+
 Ended retrylabRun(const QStringList &arguments, const QHash<QString, QString> &environment)
 {
     QProcess process;
@@ -43,7 +51,7 @@ Ended retrylabRun(const QStringList &arguments, const QHash<QString, QString> &e
     for (auto it = environment.cbegin(); it != environment.cend(); ++it)
         env.insert(it.key(), it.value());
     process.setProcessEnvironment(env);
-    process.start(QCoreApplication::applicationDirPath() + QStringLiteral("/retrylab"), arguments);
+    process.start(QCoreApplication::applicationDirPath() + QStringLiteral("/retrylab"), agreeingToGrade(arguments));
     return ended(process);
 }
 

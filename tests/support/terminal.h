@@ -17,7 +17,9 @@ struct Ended
 
 /// Runs a program and waits for it. A program that cannot start or does not end fails the test.
 Ended runProgram(const QString &program, const QStringList &arguments);
-/// Runs the retrylab executable and waits for it.
+/// Adds --unconfined to the command `grade` on a system without Landlock.
+QStringList agreeingToGrade(QStringList arguments);
+/// Runs the retrylab executable with agreeingToGrade(arguments), and waits for it.
 Ended retrylabRun(const QStringList &arguments, const QHash<QString, QString> &environment = {});
 
 /// The rows printed with --format json.

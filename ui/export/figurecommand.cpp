@@ -3,6 +3,7 @@
 #include "cli/options.h"
 #include "cli/output.h"
 #include "cli/progressline.h"
+#include "cli/replacing.h"
 #include "export/figurefile.h"
 #include "export/lecture/chapterlecture.h"
 #include "export/lecture/slide.h"
@@ -259,6 +260,8 @@ Result<> drawFigure(const Invocation &call, const Experiment &experiment)
                                                : QFileInfo(output).suffix().toLower();
     if (!figureFormats().contains(format))
         return Error{ErrorCode::UnknownFormat, output, figureFormats().join(QStringLiteral(", "))};
+    if (auto allowed = checkOutputName(output, OutputKind::Figure, call.has(u"force")); !allowed)
+        return allowed;
     if (call.has(u"scale") && format != u"png")
         warnIgnored(QStringLiteral("scale"), format.toUpper());
     FigureOptions options;
@@ -293,7 +296,7 @@ Result<> drawFigure(const Invocation &call, const Experiment &experiment)
         figure = Figure(oneKillPoint, options);
     }
     const auto data = figureData(figure, format, call.integer(u"scale"));
-    return data ? writeOutput(output, *data) : Result<>(data.error());
+    return data ? writeOutput(output, *data, call.has(u"force")) : Result<>(data.error());
 }
 
 } // namespace

@@ -2,6 +2,7 @@
 
 #include "cli/options.h"
 #include "cli/output.h"
+#include "cli/replacing.h"
 #include "cli/saverun.h"
 #include "export/lecture/chapterlecture.h"
 #include "export/lecture/lecturehandout.h"
@@ -94,7 +95,7 @@ public:
                                  : m_errors + QList{Error{ErrorCode::LettersMissing, abridgedList(missing, maxFiles, u"; "), {}}};
     }
 
-    QList<Error> write(bool createsFolder)
+    QList<Error> write(const Invocation &call, bool createsFolder)
     {
         if (!errors().isEmpty())
             return errors();
@@ -103,7 +104,7 @@ public:
             return written ? QList<Error>() : QList{written.error()};
         }
         m_set.createsFolders = createsFolder;
-        return writeFiles(m_set);
+        return writeOutputs(m_set, {pathFromText(call.value(u"output"))}, call.has(u"force"));
     }
 
     const QList<OutputFile> &files() const { return m_set.files; }
@@ -145,7 +146,16 @@ bool isOfficeKind(const QString &kind)
     return kind == u"powerpoint" || kind == u"word";
 }
 
-QList<Error> writeOfficeFile(const QList<SavedRun> &runs, OfficeFormat format, const QString &pandoc, const QString &path)
+Result<> checkLectureOutput(const QString &typedPath, const QString &kind, bool force)
+{
+    if (exportsFolder(kind))
+        return Done{};
+    if (kind == u"page" || kind == u"runs")
+        return checkRunsOutput(typedPath, OutputKind::Lecture, force);
+    return checkOutputName(typedPath, isOfficeKind(kind) ? OutputKind::Other : OutputKind::Figure, force);
+}
+
+ExitCode writeOfficeFile(const QList<SavedRun> &runs, OfficeFormat format, const QString &pandoc, const Invocation &call)
 {
     const bool isDeck = format == OfficeFormat::PowerPoint;
     LectureOutput pictures, output;
@@ -157,9 +167,12 @@ QList<Error> writeOfficeFile(const QList<SavedRun> &runs, OfficeFormat format, c
     };
     const QString markdown = (isDeck ? lectureDeck : lectureHandout)(runs, addPicture);
     if (!pictures.errors().isEmpty())
-        return pictures.errors();
-    output.add(path, convertWithPandoc(pandoc, format, markdown, pictures.files()));
-    return output.write(false);
+        return reportErrors(pictures.errors());
+    const auto converted = convertWithPandoc(pandoc, format, markdown, pictures.files());
+    if (!converted)
+        return runError(converted.error());
+    output.add(call.value(u"output"), converted);
+    return reportErrors(output.write(call, false));
 }
 
 QList<Error> writeLecture(const QList<SavedRun> &runs, const QString &kind, const Invocation &call)
@@ -200,7 +213,7 @@ QList<Error> writeLecture(const QList<SavedRun> &runs, const QString &kind, cons
     } else {
         output.add(path, pdfData(lectureSlides(runs, scheme)));
     }
-    QList<Error> errors = output.write(exportsFolder(kind));
+    QList<Error> errors = output.write(call, exportsFolder(kind));
     if (errors.isEmpty() && kind == u"figures")
         warnOfStaleFigures(path, output.files());
     if (errors.isEmpty() && (kind == u"slides" || kind == u"worksheet"))
@@ -210,7 +223,7 @@ QList<Error> writeLecture(const QList<SavedRun> &runs, const QString &kind, cons
 
 } // namespace
 
-int lectureCommand(const Invocation &call, const Options &)
+int lectureCommand(const Invocation &call, const Options &options)
 {
     const QString output = call.value(u"output"), input = pathFromText(call.value(u"file"));
     const QString kind = call.has(u"as") ? call.value(u"as") : lectureKindFor(output);
@@ -220,8 +233,8 @@ int lectureCommand(const Invocation &call, const Options &)
         return usageError(CommandLineText::tr("only one file can go to standard output"));
     if (const QFileInfo file(input); file.exists() && file == QFileInfo(pathFromText(output)))
         return usageError(CommandLineText::tr("%1 is the input file and was not overwritten. Choose another name.").arg(output));
-    if (const QString problem = kind == u"page" || kind == u"runs" ? problemOfSaveRun(output) : QString(); !problem.isEmpty())
-        return usageError(problem);
+    if (const auto allowed = checkLectureOutput(output, kind, options.force); !allowed)
+        return reportErrors({allowed.error()});
     for (const QString &option : {u"format"_s, u"preset"_s}) {
         if (call.has(option) && !exportsFolder(kind))
             warnIgnored(option, u"--as "_s + kind);
@@ -243,13 +256,7 @@ int lectureCommand(const Invocation &call, const Options &)
     if (!runs)
         return runError(runs.error());
     const OfficeFormat format = kind == u"word" ? OfficeFormat::Word : OfficeFormat::PowerPoint;
-    const QList<Error> errors = isOfficeKind(kind) ? writeOfficeFile(*runs, format, *pandoc, output)
-                                                   : writeLecture(*runs, kind, call);
-    for (const Error &error : errors)
-        complain(error.text());
-    if (errors.isEmpty())
-        return ExitOk;
-    return errors.constFirst().code == ErrorCode::BadArgument && !isOfficeKind(kind) ? ExitBadArguments : ExitCouldNotRun;
+    return isOfficeKind(kind) ? writeOfficeFile(*runs, format, *pandoc, call) : reportErrors(writeLecture(*runs, kind, call));
 }
 
 } // namespace retrylab

@@ -45,6 +45,7 @@
 #include <QAction>
 #include <QBoxLayout>
 #include <QCloseEvent>
+#include <QCoreApplication>
 #include <QDragEnterEvent>
 #include <QFileInfo>
 #include <QKeyEvent>
@@ -619,6 +620,8 @@ void MainWindow::closeEvent(QCloseEvent *event)
         }
     }
     event->setAccepted(m_keeper->mayQuit());
+    if (event->isAccepted()) // Qt would wait for every other top-level widget, even for an invisible one that draws a figure.
+        QMetaObject::invokeMethod(qApp, &QCoreApplication::quit, Qt::QueuedConnection);
 }
 
 } // namespace retrylab

@@ -18,6 +18,8 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
+constexpr QStringView kMoodleZero = u"0.000001";
+
 /// Both importers accept a decimal point in every language. Moodle skips a score above the maximum.
 QString scaledScore(const GradeRecord &record, double maximum)
 {
@@ -25,12 +27,25 @@ QString scaledScore(const GradeRecord &record, double maximum)
     return score.toDouble() > maximum ? QString::number(maximum, 'g', 12) : score;
 }
 
-QByteArray fileForUpload(CsvTable table, const Gradebook &book, const Gradebook::Column &column)
+/// Moodle's importer takes 0 for an empty cell. It accepts this number, and stores it with five decimals, as 0.
+QString importableScore(const QString &score, LearningPlatform platform)
+{
+    return platform == LearningPlatform::Moodle && score.toDouble() == 0 ? kMoodleZero.toString() : score;
+}
+
+QByteArray fileForUpload(CsvTable table, const Gradebook &book, const Gradebook::Column &column,
+                         const QSet<qsizetype> &filledRows)
 {
     const bool isCanvas = book.platform == LearningPlatform::Canvas;
     if (isCanvas)
         keepOneCanvasAssignment(table, book, column);
+    else
+        removeMoodleFeedback(table, book, column);
     QList<qsizetype> removed = book.addedRows;
+    for (const Gradebook::Student &student : book.students) {
+        if (!filledRows.contains(student.row))
+            removed << student.row;
+    }
     for (qsizetype row = 0; row < book.headerRow; ++row) // Blank ones too.
         removed << row;
     table.removeRows(removed);
@@ -58,7 +73,7 @@ FilledGradebook fillGradebook(const Gradebook &book, const Gradebook::Column &co
     FilledGradebook result{};
     CsvTable table = book.table;
     const QList<StudentMatch> matches = matchStudents(book, submissions);
-    QSet<qsizetype> matched;
+    QSet<qsizetype> matched, filledRows;
     for (qsizetype index = 0; index < matches.size(); ++index) {
         const Gradebook::Student &student = book.students[index];
         const StudentMatch &match = matches[index];
@@ -83,18 +98,19 @@ FilledGradebook fillGradebook(const Gradebook &book, const Gradebook::Column &co
             result.notGraded << name;
         } else if (record->status() == Grade::Status::Review) {
             result.toReview << name;
+        } else if (const QString score = scaledScore(*record, column.maximum); gradebookNumber(cell) == score.toDouble()) {
+            ++result.alreadyEntered;
+        } else if (isLockedInMoodle(book, student, column)) {
+            result.locked << name;
         } else {
-            const QString score = scaledScore(*record, column.maximum);
-            if (isLockedInMoodle(book, student, column))
-                result.locked << name;
-            else if (book.platform == LearningPlatform::Moodle && score.toDouble() == 0 && gradebookNumber(cell) != 0.0)
-                result.zeroInMoodle << (cell.isEmpty() ? name : u"%1: %2 → %3"_s.arg(name, cell, score));
-            else if (const auto before = gradebookNumber(cell); before && before != score.toDouble())
+            if (gradebookNumber(cell))
                 result.overwritten << u"%1: %2 → %3"_s.arg(name, cell, score);
             if (book.platform == LearningPlatform::Canvas && !match.otherName.isEmpty())
                 result.onlyMember << withOtherName;
-            table.setCell(student.row, column.index, score);
+            table.setCell(student.row, column.index, importableScore(score, book.platform));
+            filledRows << student.row;
             ++result.filled;
+            result.hasZero |= score.toDouble() == 0;
             result.filledByGroup += match.isByGroup ? 1 : 0;
         }
     }
@@ -102,7 +118,7 @@ FilledGradebook fillGradebook(const Gradebook &book, const Gradebook::Column &co
         if (!matched.contains(index))
             result.withoutRow << nameWithId(submissions[index].student, submissions[index].id);
     }
-    result.file = fileForUpload(table, book, column);
+    result.file = fileForUpload(table, book, column, filledRows);
     return result;
 }
 
@@ -122,9 +138,14 @@ QStringList gradebookReport(const FilledGradebook &result, const Gradebook &book
     QStringList lines{ProgramText::tr("Saved %1. The column “%2” is out of %4. Number of scores written: %3.")
                           .arg(QDir::toNativeSeparators(path), inOneLine(column.title), QString::number(result.filled),
                                QString::number(column.maximum))};
-    if (lacksMoodleGradingTime(book))
+    if (result.alreadyEntered > 0)
+        lines
+            << ProgramText::tr("Scores that the sheet already has, and that the copy leaves out: %1").arg(result.alreadyEntered);
+    if (lacksMoodleGradingTime(book, column))
         lines << ProgramText::tr("Moodle will reject this copy, because the sheet lacks the column “Last modified (grade)”. "
                                  "Download the worksheet again, and keep all its columns.");
+    if (result.hasZero && book.platform == LearningPlatform::Moodle)
+        lines << ProgramText::tr("A score of 0 is written as %1, because Moodle skips a plain 0.").arg(kMoodleZero);
     if (result.filledByGroup > 0)
         lines << ProgramText::tr("This is a group assignment, so members got their group’s score.");
     const std::initializer_list<std::pair<QString, QStringList>> groups{
@@ -136,11 +157,7 @@ QStringList gradebookReport(const FilledGradebook &result, const Gradebook &book
         {ProgramText::tr("The download has these students under another name. If that is a group’s, Canvas copies the score "
                          "to the other members, unless the assignment grades students individually. Check after the import: %1"),
          result.onlyMember},
-        {ProgramText::tr("Moodle will skip these scores, because the worksheet says that their grades cannot be changed: %1"),
-         result.locked},
-        {ProgramText::tr("Some versions of Moodle skip a score of 0, and keep the earlier grade. Check these after the upload, "
-                         "and enter the 0 by hand if needed: %1"),
-         result.zeroInMoodle},
+        {ProgramText::tr("Left unchanged, because the worksheet says that their grades cannot be changed: %1"), result.locked},
         {ProgramText::tr("In the sheet, but not in the download: %1"), result.withoutWork},
         {ProgramText::tr("In the download, but not in the sheet: %1"), result.withoutRow},
         {ProgramText::tr("Earlier scores replaced: %1"), result.overwritten},
@@ -149,12 +166,11 @@ QStringList gradebookReport(const FilledGradebook &result, const Gradebook &book
         if (!names.isEmpty())
             lines << text.arg(names.join(u"; "_s));
     }
-    if (book.platform == LearningPlatform::Canvas) {
-        lines << ProgramText::tr("The copy has only this assignment’s column, so importing it cannot change other assignments.");
-        if (const QString title = importableCanvasTitle(column.title); title != column.title)
-            lines << ProgramText::tr("Its title there is “%1”, because Canvas would skip the original as one of its totals.")
-                         .arg(inOneLine(title));
-    }
+    if (const QString title = importableCanvasTitle(column.title);
+        book.platform == LearningPlatform::Canvas && title != column.title)
+        lines << ProgramText::tr(
+                     "The column’s title in the copy is “%1”, because Canvas would skip the original as one of its totals.")
+                     .arg(inOneLine(title));
     if (const QString encoding = book.table.guessedEncoding(); !encoding.isEmpty())
         lines << ProgramText::tr(
                      "The sheet was not in UTF-8, and was read as %1. If text in the copy looks wrong, save the sheet "

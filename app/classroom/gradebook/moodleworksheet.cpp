@@ -16,7 +16,7 @@ using namespace Qt::StringLiterals;
 namespace {
 
 constexpr QStringView kIdentifierTitles = u"Identifier|식별자", kNameTitles = u"Full name|이름|성명|전체 이름",
-                      kGradeTitles = u"Grade|성적";
+                      kGradeTitles = u"Grade|성적", kGradingTimeTitles = uR"(Last modified \(grade\)|.*수정.*\(성적\))";
 
 /// The first of the most frequent values, or the default value if there is none.
 template<typename T>
@@ -159,6 +159,25 @@ Result<QList<Gradebook::Column>> moodleGradeColumns(const Gradebook &book)
     return columns;
 }
 
+/// The column "Last modified (grade)". If its title is unknown, the first two columns of times after the maximum grade, because
+/// the time of the submission may come first.
+QList<qsizetype> moodleGradingTimeColumns(const Gradebook &book, const Gradebook::Column &grade)
+{
+    static const QRegularExpression time(uR"(\A(?:-|(?=.*(?:\d{4}|\d[./-]\d+[./-]\d)).{6,60}\d\s?[:.h]\s?\d\d.{0,12})\z)"_s,
+                                         QRegularExpression::UseUnicodePropertiesOption);
+    if (const qsizetype titled = book.columnTitled(kGradingTimeTitles.toString()); titled >= 0)
+        return {titled};
+    QList<qsizetype> columns;
+    for (qsizetype column = grade.index + 2; column < book.columnCount() && columns.size() < 2; ++column) {
+        const auto hasTime = [&](const Gradebook::Student &student) {
+            return book.table.cell(student.row, column).contains(time);
+        };
+        if (std::ranges::count_if(book.students, hasTime) * 2 > book.students.size())
+            columns << column;
+    }
+    return columns;
+}
+
 } // namespace
 
 qsizetype moodleNameColumn(const Gradebook &book)
@@ -175,10 +194,27 @@ bool isLockedInMoodle(const Gradebook &book, const Gradebook::Student &student, 
                                                          book.table.cell(student.row, grade.index + 3).contains(no));
 }
 
-bool lacksMoodleGradingTime(const Gradebook &book)
+bool lacksMoodleGradingTime(const Gradebook &book, const Gradebook::Column &grade)
 {
-    return book.platform == LearningPlatform::Moodle && book.columnTitled(kIdentifierTitles.toString()) >= 0 &&
-           book.columnTitled(uR"(Last modified \(grade\)|.*수정.*\(성적\))"_s) < 0;
+    if (book.platform != LearningPlatform::Moodle)
+        return false;
+    const bool hasKnownTitles = book.columnTitled(kIdentifierTitles.toString()) >= 0;
+    return hasKnownTitles ? book.columnTitled(kGradingTimeTitles.toString()) < 0
+                          : moodleGradingTimeColumns(book, grade).isEmpty();
+}
+
+void removeMoodleFeedback(CsvTable &table, const Gradebook &book, const Gradebook::Column &grade)
+{
+    // In every language, the feedback comes after the maximum grade, unless the teacher has moved it. With several
+    // markers, Moodle also imports their numbered columns.
+    static const QRegularExpression feedback(uR"(Feedback|피드백|\d)"_s, QRegularExpression::CaseInsensitiveOption);
+    const QList<qsizetype> required = moodleGradingTimeColumns(book, grade) << book.idColumn << grade.index;
+    QList<qsizetype> kept;
+    for (qsizetype column = 0; column < book.columnCount(); ++column) {
+        if (required.contains(column) || (column <= grade.index + 1 && !book.title(column).contains(feedback)))
+            kept << column;
+    }
+    table.keepColumns(kept);
 }
 
 std::optional<Result<Gradebook>> asMoodleWorksheet(const CsvTable &table)

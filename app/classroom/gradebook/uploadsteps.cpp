@@ -6,9 +6,7 @@ namespace retrylab {
 
 QStringList uploadSteps(LearningPlatform platform)
 {
-    QStringList steps{
-        ProgramText::tr("If anyone has graded this assignment since you downloaded the sheet, download it again and "
-                        "fill in the new one. An old sheet restores its old grades.")};
+    QStringList steps;
     if (platform == LearningPlatform::Moodle) {
         steps << ProgramText::tr("On the assignment’s submissions page, choose “Upload grading worksheet” and add the copy. "
                                  "Moodle must be in the worksheet’s language.")

@@ -1,6 +1,6 @@
 #include "classroom/grading/buildstep.h"
 
-#include "support/platform/boundprocess.h"
+#include "handlers/sandbox/sandboxlaunch.h"
 #include "support/platform/startfailure.h"
 
 #include <QDeadlineTimer>
@@ -11,13 +11,13 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-Result<> launchBuild(BoundProcess &process, const QStringList &argv)
+QStringList buildArguments(const QStringList &argv)
 {
 #ifdef Q_OS_UNIX
     // Unlike execve(), the shell also runs a script that has no #! line.
-    return process.launch(u"/bin/sh"_s, QStringList{u"-c"_s, uR"(exec "$@")"_s, u"sh"_s} + argv);
+    return QStringList{u"/bin/sh"_s, u"-c"_s, uR"(exec "$@")"_s, u"sh"_s} + argv;
 #else
-    return process.launch(argv.constFirst(), argv.sliced(1));
+    return argv;
 #endif
 }
 
@@ -32,8 +32,10 @@ Result<BuildResult> runBuild(const ProgramCommand &command, int timeoutMs, const
     process.setStandardInputFile(QProcess::nullDevice());
     process.setWorkingDirectory(command.directory);
     process.setProcessChannelMode(QProcess::MergedChannels);
-    if (const auto launched = launchBuild(process, command.argv); !launched) {
-        if (isMachineStartFailure(launched.error()))
+    ProgramSandbox sandbox = command.sandbox;
+    sandbox.isBuild = true;
+    if (const auto launched = launchIn(sandbox, process, buildArguments(command.argv)); !launched) {
+        if (blamesMachine(launched.error().detail))
             return launched.error();
         return BuildResult{Status::Failed, launched.error().detail};
     }
@@ -51,11 +53,11 @@ Result<BuildResult> runBuild(const ProgramCommand &command, int timeoutMs, const
     process.killAndWait();
     if (status == Status::Succeeded && (process.exitStatus() != QProcess::NormalExit || process.exitCode() != 0))
         status = Status::Failed;
-    const QByteArray output = process.readAll();
-    const QString cause = status == Status::Failed ? machineFailureIn(QString::fromLocal8Bit(output)) : QString();
+    const QString output = QString::fromLocal8Bit(process.readAll());
+    const QString cause = status == Status::Failed ? machineFailureIn(output) : QString();
     if (!cause.isEmpty())
         return Error{ErrorCode::CannotStart, command.argv.constFirst(), cause};
-    return BuildResult{status, QString::fromLocal8Bit(output.left(kKeptOutput))};
+    return BuildResult{status, output.left(kKeptOutput), refusalReportedIn(sandbox, output)};
 }
 
 } // namespace retrylab

@@ -75,6 +75,20 @@ QList<qsizetype> ClassGrades::rowsToGrade(const GradingSettings &wanted) const
     return open.isEmpty() || wanted != settings ? allRows() : open;
 }
 
+GradingSettings settingsOfClass(const QList<Submission> &submissions, const Assignment &assignment)
+{
+    const GradeStore store(assignment);
+    GradingSettings settings;
+    QDateTime latest;
+    for (const Submission &submission : submissions) {
+        if (const auto result = store.readResult(submission); result && result->time > latest) {
+            latest = result->time;
+            settings = result->settings;
+        }
+    }
+    return settings;
+}
+
 ClassGrades readClassGrades(const QString &download, const Assignment &assignment, const std::stop_token &stop)
 {
     const QFileInfo file(download);
@@ -85,19 +99,9 @@ ClassGrades readClassGrades(const QString &download, const Assignment &assignmen
         return grades;
     }
     const GradeStore store(assignment);
-
-    QList<std::optional<GradeStore::TestResult>> results;
-    QDateTime latest;
+    grades.settings = settingsOfClass(found->submissions, assignment);
     for (const Submission &submission : found->submissions) {
-        results << store.readResult(submission);
-        if (const auto &result = results.constLast(); result && result->time > latest) {
-            latest = result->time;
-            grades.settings = result->settings;
-        }
-    }
-    for (qsizetype index = 0; index < results.size(); ++index) {
-        const Submission &submission = found->submissions[index];
-        const auto &result = results.at(index);
+        const auto result = store.readResult(submission);
         grades.rows.append({submission,
                             result && result->settings == grades.settings ? std::optional(result->record) : std::nullopt,
                             store.readReview(submission), store.keyOf(submission)});

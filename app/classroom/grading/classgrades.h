@@ -39,7 +39,11 @@ struct ClassGrades
     QList<qsizetype> rowsToGrade(const GradingSettings &wanted) const;
 };
 
-/// Of stored results with different settings, those of the latest grading count. Runs nothing. Blocks.
+/// The settings of the class's latest stored result, or the defaults for a new class. The window and the terminal both start
+/// from these, so that they give the same scores. Blocks.
+GradingSettings settingsOfClass(const QList<Submission> &submissions, const Assignment &assignment);
+
+/// Only the results that were made with settingsOfClass() count. Runs nothing. Blocks.
 ClassGrades readClassGrades(const QString &download, const Assignment &assignment, const std::stop_token &stop = {});
 
 /// Fails if the file has been replaced since ClassGrades::downloadTime. Blocks.

@@ -124,15 +124,6 @@ QString studentIdIn(const QByteArray &page)
                                    : QString();
 }
 
-bool showSameProgram(const QByteArray &page, const QByteArray &otherPage)
-{
-    const auto listingIn = [](const QByteArray &html) {
-        const qsizetype start = html.lastIndexOf("<pre>  1  "); // See numberedCode().
-        return start < 0 ? QByteArray() : html.sliced(start);
-    };
-    return listingIn(page) == listingIn(otherPage);
-}
-
 bool isFeedbackPage(const QByteArray &content)
 {
     return content.startsWith(kFeedbackHeader);

@@ -16,7 +16,4 @@ bool isFeedbackPage(const QByteArray &content);
 QString studentIdIn(const QByteArray &page);
 inline constexpr qsizetype feedbackPageHeaderSize = 1024;
 
-/// Whether two whole pages list the same main file, or both none.
-bool showSameProgram(const QByteArray &page, const QByteArray &otherPage);
-
 } // namespace retrylab

@@ -5,6 +5,8 @@
 #include "classroom/grading/rulecredit.h"
 #include "classroom/grading/safenames.h"
 #include "handlers/checks/programstage.h"
+#include "handlers/sandbox/confinement.h"
+#include "handlers/sandbox/toolchain.h"
 #include "handlers/tracing/pythonfinder.h"
 #include "storage/labfile/scratchfolder.h"
 #include "support/base/sorting.h"
@@ -14,6 +16,7 @@
 #include <QDir>
 #include <QFile>
 #include <QFileInfo>
+#include <QProcess>
 #include <QRegularExpression>
 
 #include <algorithm>
@@ -38,6 +41,25 @@ bool startsSubmittedFile(const QString &command)
 {
     static const QRegularExpression local(uR"(^["']?\./)"_s);
     return command.contains(local) || command.contains(mainFileAsProgram());
+}
+
+/// Where the rules can be enforced, a teacher lifts them because they are too narrow. Elsewhere, Python needs no more than
+/// before.
+ProgramSandbox::Trust trustFor(const GradingOptions &options)
+{
+    using enum ProgramSandbox::Trust;
+    if (!options.isUnconfined)
+        return Class;
+    const bool hasOwnToolchain = !(options.command + options.build).trimmed().isEmpty();
+    return canConfine() || hasOwnToolchain ? Full : UnconfinedClass;
+}
+
+/// `root` holds the copy of the submission and the checker's files.
+ProgramSandbox sandboxFor(const GradingOptions &options, const QString &root, const QString &sources)
+{
+    QStringList toolchain = toolchainOf(QProcess::splitCommand(options.build + u' ' + options.command));
+    toolchain.removeIf([&root](const QString &path) { return isWithin(root, {path}); });
+    return {.trust = trustFor(options), .writable = {sources}, .readable = toolchain, .privateFolder = root + u"/private"_s};
 }
 
 /// Replaces {} after splitting the command, so that a student's file name cannot add arguments.
@@ -149,10 +171,12 @@ Result<> buildAndTest(Grade &grade, const Submission &submission, const GradingO
     }
     if (const auto written = writeSubmittedFiles(submission.files, grade.mainFile, mainPath, sources); !written)
         return written.error();
+    const ProgramSandbox sandbox = sandboxFor(options, grade.privateFolder, sources);
     if (!options.build.trimmed().isEmpty()) {
-        const auto build = commandInFolder(options.build, sources, mainPath);
+        auto build = commandInFolder(options.build, sources, mainPath);
         if (!build)
             return build.error();
+        build->sandbox = sandbox;
         auto built = runBuild(*build, options.buildTimeoutMs, options.stop);
         if (built && built->status == BuildResult::Status::TimedOut)
             built = runBuild(*build, options.buildTimeoutMs, options.stop);
@@ -164,9 +188,10 @@ Result<> buildAndTest(Grade &grade, const Submission &submission, const GradingO
             return checkFolderIsWritable(checks);
         }
     }
-    const auto command = commandInFolder(options.command, sources, mainPath);
+    auto command = commandInFolder(options.command, sources, mainPath);
     if (!command)
         return command.error();
+    command->sandbox = sandbox;
     grade.report = attackProgram({.command = *command,
                                   .request = options.request,
                                   .journal = options.journal,

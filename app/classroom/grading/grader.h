@@ -24,6 +24,7 @@ struct GradingOptions
     quint32 seed = 1;
     bool requiresStrictDurability = false;
     bool givesPartialCredit = false; ///< It affects only an assignment with rules.
+    bool isUnconfined = false;       ///< Only with the teacher's agreement. Otherwise nothing starts unless canConfine().
     int timeoutMs = ProgramAttackOptions().timeoutMs;
     int buildTimeoutMs = 120'000;
     const Assignment *assignment = &handlerAssignment();
@@ -71,7 +72,7 @@ bool hasProgramToRun(const Submission &submission, const GradingOptions &options
 
 /// Writes the files to a private temporary folder, builds them, runs every check including power cuts, and deletes the folder.
 /// Of several candidates for the main file, the best counts.
-/// This RUNS THE STUDENT'S CODE, so show gradingWarning() first. After a stop request, the result is incomplete.
+/// After a stop request, the result is incomplete.
 /// Blocks and uses every core; callable from any thread.
 Grade gradeSubmission(const Submission &submission, const GradingOptions &options);
 

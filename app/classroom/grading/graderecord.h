@@ -6,7 +6,7 @@
 namespace retrylab {
 
 /// Increase it whenever a program can get another verdict than in the last release. Up to 1.2, results have none.
-inline constexpr int kCheckerRevision = 1;
+inline constexpr int kCheckerRevision = 2;
 
 /// One student's row: all that the tables, the feedback page and the gradebook show. Unlike a Grade, it can be stored.
 struct GradeRecord

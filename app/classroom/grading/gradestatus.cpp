@@ -11,13 +11,15 @@ namespace retrylab {
 bool needsReview(const Grade &grade)
 {
     const ProgramReport &report = grade.report;
-    const bool mayHaveBetterFile = stagesPassed(report) < report.assignment->stageList.size() &&
-                                   (!grade.unreadable.isEmpty() || std::ranges::any_of(grade.ignoredFiles, isNotebook) ||
-                                    grade.hasUntestableProgram);
+    const bool hasLostPoints = stagesPassed(report) < report.assignment->stageList.size();
+    const bool mayHaveBetterFile = !grade.unreadable.isEmpty() || std::ranges::any_of(grade.ignoredFiles, isNotebook) ||
+                                   grade.hasUntestableProgram;
+    if (hasLostPoints && (mayHaveBetterFile || report.refusal))
+        return true;
     return grade.obstacle != Grade::Obstacle::None || report.error || report.trouble || grade.hasOtherSolution ||
-           grade.isFromEarlierAttempt || (grade.ambiguous && !grade.ambiguous->isLatest) || mayHaveBetterFile ||
-           likelySlipIn(report) || unexplainedOmissionIn(report) || grade.supplied == SuppliedProgram::Example ||
-           costlyFailureIn(grade) || std::ranges::any_of(report.skipped, &SkippedStatement::mayMatter);
+           grade.isFromEarlierAttempt || (grade.ambiguous && !grade.ambiguous->isLatest) || likelySlipIn(report) ||
+           unexplainedOmissionIn(report) || grade.supplied == SuppliedProgram::Example || costlyFailureIn(grade) ||
+           std::ranges::any_of(report.skipped, &SkippedStatement::mayMatter);
 }
 
 std::optional<ProgramFailure> likelySlipIn(const ProgramReport &report)

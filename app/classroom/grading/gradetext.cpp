@@ -32,9 +32,15 @@ QString withoutLocalPaths(QString text, const Grade &grade)
     };
     if (grade.status == Grade::Status::Error) // Only the teacher sees it, and needs the folder.
         return text;
-    if (!grade.privateFolder.isEmpty())
-        text.remove(QRegularExpression(patternOf(grade.privateFolder) +
-                                       uR"((?:[/\\]+(?:submission|checks(?:[/\\]+\d+\b)?))?[/\\]*(?:\./)?)"_s));
+    if (!grade.privateFolder.isEmpty()) {
+        const QString root = patternOf(grade.privateFolder);
+        const QString workspace = uR"(checks(?:[/\\]+function)?(?:[/\\]+\d+-\d+)?)"_s;
+        const QString privateFolders = root + uR"([/\\]+(?:%1-)?private[/\\]+)"_s.arg(workspace);
+        text.replace(QRegularExpression(privateFolders + uR"(home\b)"_s), u"$HOME"_s);
+        text.replace(QRegularExpression(privateFolders + uR"(tmp\b)"_s), u"$TMPDIR"_s);
+        text.remove(QRegularExpression(privateFolders + uR"(work[/\\]+)"_s));
+        text.remove(QRegularExpression(root + uR"((?:[/\\]+(?:submission|%1))?[/\\]*(?:\./)?)"_s.arg(workspace)));
+    }
     if (const QString home = QDir::homePath(); home != QDir::rootPath())
         text.replace(QRegularExpression(uR"((?<![\w/]))"_s + patternOf(home) + uR"((?=[/\\]))"_s), u"~"_s);
     return text;
@@ -53,7 +59,9 @@ QString buildFailureText(const BuildResult &build)
     }
     const auto error = errorLine.match(build.output);
     const QString line = (error.hasMatch() ? error.captured() : build.output.trimmed().section(u'\n', 0, 0)).trimmed();
-    return line.isEmpty() ? ProgramText::tr("The build failed.") : ProgramText::tr("The build failed: %1").arg(line);
+    const QString failed = line.isEmpty() ? ProgramText::tr("The build failed.")
+                                          : ProgramText::tr("The build failed: %1").arg(line);
+    return build.refusal ? build.refusal->text() + u' ' + failed : failed;
 }
 
 QString unreadableFileText(const Submission::UnreadableFile &file)
@@ -212,11 +220,10 @@ QList<GradeSection> checkSections(const ProgramReport &report)
 
 } // namespace
 
-QString gradingWarning()
+QString unconfinedGradingText()
 {
-    return ProgramText::tr("Grading runs the students’ programs on this computer with your permissions, without a sandbox. A "
-                           "program can read, change or delete your files and use the network. Unless you trust the code, grade "
-                           "in a container or virtual machine.");
+    return ProgramText::tr("Retry Lab cannot confine programs on this computer. The students’ programs could read, change or "
+                           "delete your files, and use the network.");
 }
 
 QString gradeNote(const Grade &grade)
@@ -226,6 +233,8 @@ QString gradeNote(const Grade &grade)
     QStringList parts{originText(grade), unconfirmedStagesText(grade)};
     if (const QList<ProgramFailure> failures = grade.report.failures(); !failures.isEmpty())
         parts << failedCheckText(failures.constFirst());
+    if (grade.report.refusal && !grade.report.trouble)
+        parts << grade.report.refusal->text();
     if (const auto slip = likelySlipIn(grade.report))
         parts << slipText(*slip);
     if (const auto costly = costlyFailureIn(grade))
@@ -290,14 +299,6 @@ QList<GradeSection> gradeDetails(const Grade &grade)
     for (GradeSection &section : sections)
         section.text = withoutLocalPaths(section.text, grade);
     return sections;
-}
-
-QString savedFeedbackText(const QString &folder, const QString &moodleZip)
-{
-    const QString saved = ProgramText::tr("Feedback pages were saved in %1.").arg(QDir::toNativeSeparators(folder));
-    return moodleZip.isEmpty()
-               ? saved
-               : saved + u' ' + ProgramText::tr("For Moodle, upload %1 after the grading worksheet.").arg(moodleZip);
 }
 
 } // namespace retrylab

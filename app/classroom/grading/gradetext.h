@@ -8,8 +8,8 @@
 // The texts of a grade, in the current language. They are plain text and contain no temporary paths.
 namespace retrylab {
 
-/// To be shown before any student's code runs.
-QString gradingWarning();
+/// What the teacher must agree to where canConfine() is false.
+QString unconfinedGradingText();
 
 /// One line: the first failure or the reason why the program was not tested, and what the stages alone do not show.
 QString gradeNote(const Grade &grade);
@@ -21,8 +21,5 @@ struct GradeSection
 };
 /// The summary, each failed check, and the stages without a verdict.
 QList<GradeSection> gradeDetails(const Grade &grade);
-
-/// `moodleZip` may be empty.
-QString savedFeedbackText(const QString &folder, const QString &moodleZip);
 
 } // namespace retrylab

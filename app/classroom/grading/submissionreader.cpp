@@ -1,5 +1,7 @@
 #include "classroom/grading/submissionreader.h"
 
+#include "classroom/grading/feedbackfolder.h"
+#include "classroom/grading/feedbackmanifest.h"
 #include "classroom/grading/feedbackpage.h"
 #include "classroom/grading/handinprogram.h"
 #include "classroom/grading/mainfile.h"
@@ -84,6 +86,32 @@ bool isCourseFile(const DownloadEntry &entry)
            !isSourceFile(entry.file.path);
 }
 
+bool isFeedbackManifest(const QStringList &parts)
+{
+    return !parts.isEmpty() && parts.constLast() == FeedbackManifest::fileName;
+}
+
+/// Leaves out what grading has written into the download. A feedback folder goes as a whole, unless it also has programs.
+void removeFeedback(DownloadEntries &entries)
+{
+    QSet<QStringList> feedbackFolders, gradebookCopies;
+    for (const DownloadEntry &entry : std::as_const(entries)) {
+        const QStringList folder = entry.parts.mid(0, entry.parts.size() - 1);
+        if (isFeedbackPage(entry.file.data)) // Up to 1.3, there was no manifest.
+            gradebookCopies << folder + QStringList{FeedbackFolder::gradebookName.toString()};
+        if (isFeedbackManifest(entry.parts) && !folder.isEmpty() && !entry.file.submitter.isKnown())
+            feedbackFolders << folder;
+    }
+    entries.removeIf(
+        [&](const DownloadEntry &entry) { return isFeedbackPage(entry.file.data) || gradebookCopies.contains(entry.parts); });
+    for (const QStringList &folder : std::as_const(feedbackFolders)) {
+        const auto isInside = [&folder](const DownloadEntry &entry) { return entry.parts.mid(0, folder.size()) == folder; };
+        const auto isProgramInside = [&](const DownloadEntry &entry) { return isInside(entry) && isSourceFile(entry.file.path); };
+        if (std::ranges::none_of(entries, isProgramInside))
+            entries.removeIf(isInside);
+    }
+}
+
 DownloadEntries entriesOf(const ClassDownload &download)
 {
     DownloadEntries entries;
@@ -91,17 +119,17 @@ DownloadEntries entriesOf(const ClassDownload &download)
     for (ClassFile file : download.files) {
         const HandInClaim claim = unpackHandIn(file).value_or(HandInClaim());
         const QStringList parts = regularPartsOf(file.path);
-        if (isToolFile(parts)) // A folder with nothing else counts as empty.
+        if (isToolFile(parts) && !isFeedbackManifest(parts)) // A folder with nothing else counts as empty.
             continue;
         for (qsizetype size = 1; size <= parts.size(); ++size)
             foldersWithFiles << parts.first(size).join(u'/');
-        if (!isFeedbackPage(file.data))
-            entries.append({file, parts, file.path.startsWith(u'/') || file.path.split(u'/').contains(u".."_s), false, claim});
+        entries.append({file, parts, file.path.startsWith(u'/') || file.path.split(u'/').contains(u".."_s), false, claim});
     }
     for (const QString &folder : download.folders) {
         if (const QStringList parts = regularPartsOf(folder); !foldersWithFiles.contains(parts.join(u'/')))
             entries.append({{folder, {}, {}, submittersOf({folder + u'/'}, {}).constFirst()}, parts, false, true});
     }
+    removeFeedback(entries);
     entries.removeIf([](const DownloadEntry &entry) { return entry.parts.isEmpty() || isToolFile(entry.parts); });
     return entries;
 }

@@ -20,7 +20,7 @@ struct ClassSubmissions
 ///
 /// A learning platform's file names identify the students. Otherwise each folder, zip file or file at the top level is one
 /// student, after removing any folder that wraps the whole class. A course hand-in with code for the assignment counts as
-/// a Python file. Copies of the supplied services.py are left out.
+/// a Python file. Feedback folders and copies of the supplied services.py are left out.
 Result<ClassSubmissions> readSubmissions(const QString &path, const std::stop_token &stop = {},
                                          const Assignment &assignment = handlerAssignment());
 

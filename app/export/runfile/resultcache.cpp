@@ -1,6 +1,7 @@
 #include "export/runfile/resultcache.h"
 
 #include "storage/labfile/sqlitefile.h"
+#include "support/files/ownfolder.h"
 #include "support/platform/datafolder.h"
 
 #include <QCoreApplication>
@@ -97,7 +98,7 @@ void ResultCache::removeOldBuilds() const
     QStringList builds = root.entryList(QDir::Dirs | QDir::NoSymLinks, QDir::Time).filter(buildName);
     builds.removeOne(m_build);
     for (const QString &build : builds.mid(othersKept))
-        QDir(root.filePath(build)).removeRecursively();
+        removeOwnFolder(root.filePath(build));
 }
 
 } // namespace retrylab

@@ -40,8 +40,14 @@ std::optional<SourceLine> tellingLineOf(const ProgramRun &run, bool isReplyWrong
     return last == trace.crend() ? std::nullopt : last->source;
 }
 
+/// The program has named the file, so the checker reads it only if the program could.
+std::optional<SourceLine> withReadableText(const std::optional<SourceLine> &source, const ProgramSandbox &sandbox)
+{
+    return source && sandbox.mayRead(source->file) ? std::optional(source->withText()) : std::nullopt;
+}
+
 /// For each fault, and for the step that violates the specification.
-void addSourceLines(QList<ExecutedStep> &steps, const Violation &violation)
+void addSourceLines(QList<ExecutedStep> &steps, const Violation &violation, const ProgramSandbox &sandbox)
 {
     for (ExecutedStep &one : steps) {
         if (one.result.target)
@@ -49,10 +55,9 @@ void addSourceLines(QList<ExecutedStep> &steps, const Violation &violation)
         else if (&one == &steps.constLast() && one.step.kind == ProgramStep::Kind::Send &&
                  (!violation.isAboutService() || violation.fault == ProgramFault::NoReturn))
             one.source = tellingLineOf(one.result.runs.constFirst(), violation.exchange && !violation.hasExtraJob());
-        if (auto &timedOut = one.result.timedOut; timedOut && timedOut->source)
-            timedOut->source = timedOut->source->withText();
-        if (one.source)
-            one.source = one.source->withText();
+        if (auto &timedOut = one.result.timedOut)
+            timedOut->source = withReadableText(timedOut->source, sandbox);
+        one.source = withReadableText(one.source, sandbox);
     }
 }
 
@@ -109,7 +114,7 @@ Result<CheckResult> CheckRunner::run(ProgramCheck check, const QList<PlannedHist
         if (!shortest)
             return shortest.error();
         const Violation violation = shortest->violation.value_or(*result.violation);
-        addSourceLines(shortest->steps, violation);
+        addSourceLines(shortest->steps, violation, m_workspaces.front().sandbox());
         const bool needsNoFault = std::ranges::any_of(histories[i].steps, &ProgramStep::isFault) &&
                                   std::ranges::none_of(shortest->steps, &ProgramStep::isFault, &ExecutedStep::step);
         outcome.failures.append({check, violation, shortest->steps, histories[i].faultPoints, &m_workspaces.front().assignment(),

@@ -43,6 +43,8 @@ public:
         if (m_options.stop.stop_requested() && !m_report.complete)
             m_report.trouble.emplace().end.reason = ProgramEnd::Reason::Stopped;
         m_report.runs = m_cache.runs();
+        for (const ProgramWorkspace &workspace : m_workspaces)
+            m_report.refusal = m_report.refusal ? m_report.refusal : workspace.refusal();
         return m_report;
     }
 

@@ -114,6 +114,7 @@ struct ProgramReport
     Counts afterRecords;
     std::optional<ProgramPower> power; ///< Set if the check was requested and reached.
     QStringList logs;                  ///< Files that the program only appends to. They were not restored.
+    std::optional<AccessRefusal> refusal;
     std::optional<ProgramError> trouble;
     std::optional<Error> error; ///< An error in the checker, not in the program.
 

@@ -1,6 +1,7 @@
 #include "handlers/checks/programworkspace.h"
 
 #include "handlers/checks/programrace.h"
+#include "handlers/sandbox/sandboxlaunch.h"
 #include "handlers/tracing/lockcontention.h"
 #include "handlers/tracing/tracerecorder.h"
 #include "handlers/tracing/workingdirectory.h"
@@ -134,21 +135,19 @@ ProgramWorkspace::ProgramWorkspace(ProgramLaunch launch, TracerKind tracer, cons
 
 Result<> ProgramWorkspace::prepare(const QString &folder)
 {
+    if (auto created = createFolder(folder); !created)
+        return created;
+    m_folder = QDir(folder).canonicalPath();
+    m_file = m_folder + u'/' + requestfile::name;
+    m_sandbox = m_launch.sandboxIn(m_folder + QStringLiteral("-private"));
     if (m_tracer == TracerKind::Seccomp) {
+        const QString otherLibraries = environmentIn(m_sandbox).value(QStringLiteral("LD_PRELOAD"));
         errno = 0;
-        m_preloading = m_clock.preloadEnvironment();
+        m_preloading = m_clock.preloadEnvironment(otherLibraries);
         if (const int number = errno; m_preloading.isEmpty() && isMachineErrno(number)) // Else some checks would be skipped.
             return startErrorFor(m_launch.commandFor(m_tracer, {}).argv.constFirst(), number);
     }
-    const auto created = createFolder(folder);
-    const auto workingDirectory = created ? createWorkingDirectory(folder + QStringLiteral("-cwd"), m_launch.sourceFolders())
-                                          : created.error();
-    if (!workingDirectory)
-        return workingDirectory.error();
-    m_folder = QDir(folder).canonicalPath();
-    m_file = m_folder + u'/' + requestfile::name;
-    m_workingDirectory = *workingDirectory;
-    return Done{};
+    return createWorkingDirectory(m_sandbox, m_launch.sourceFolders());
 }
 
 Result<FolderState> ProgramWorkspace::createDatabase(Journal journal)
@@ -179,9 +178,11 @@ TracedCommand ProgramWorkspace::commandFor(const ProgramStep &step, Patience pat
 {
     TracedCommand command = m_assignment.commandFor(m_launch, m_tracer, step, m_file);
     command.folder = m_folder;
-    command.workingDirectory = m_workingDirectory;
+    command.sandbox = m_sandbox;
     // POSIX and Windows both understand this form, in which the sign is reversed.
     command.environment << m_preloading << QStringLiteral("TZ=%1%2").arg(m_zone == 0 ? u"UTC" : u"LOC").arg(-m_zone);
+    if (m_needsBytecodeCache)
+        command.environment << QStringLiteral("PYTHONPYCACHEPREFIX=%1/.cache/python").arg(m_sandbox.homeFolder());
     command.clock = &m_clock;
     command.checksClock = patience == Patience::Unlimited;
     command.stop = m_stop;
@@ -191,10 +192,16 @@ TracedCommand ProgramWorkspace::commandFor(const ProgramStep &step, Patience pat
     return command;
 }
 
-ProgramRun ProgramWorkspace::runOf(const ProgramStep &step, ProgramEnd end) const
+ProgramRun ProgramWorkspace::runOf(const ProgramStep &step, ProgramEnd end)
 {
-    for (QStringList *paths : {&end.otherFiles, &end.logs})
-        paths->replaceInStrings(m_workingDirectory + u'/', QString());
+    for (QStringList *paths : {&end.otherFiles, &end.logs}) {
+        paths->replaceInStrings(m_sandbox.workingDirectory() + u'/', QString());
+        paths->replaceInStrings(m_sandbox.temporaryFolder(), QStringLiteral("$TMPDIR"));
+        paths->replaceInStrings(m_sandbox.homeFolder(), QStringLiteral("~"));
+    }
+    if (!m_refusal)
+        m_refusal = end.refusal;
+    m_needsBytecodeCache |= end.lacksBytecode;
     return {Exchange::of(step.entry, step.request, end.output, end.trace, m_replyReader), std::move(end)};
 }
 

@@ -40,7 +40,7 @@ public:
     enum class Patience { Unlimited, ReplyDue, MayBeBlocked };
 
     ProgramWorkspace(ProgramLaunch launch, TracerKind tracer, const Assignment &assignment);
-    /// Creates the folder, the program's working directory next to it, and its clock. Call it first.
+    /// Creates the folder, the program's private folders next to it, and its clock. Call it first.
     Result<> prepare(const QString &folder);
 
     void setLimits(RunLimits limits) { m_limits = limits; }
@@ -49,6 +49,9 @@ public:
     void setReplyReader(ReplyReader reader) { m_replyReader = std::move(reader); }
     const Assignment &assignment() const { return m_assignment; }
     const ReplyReader &replyReader() const { return m_replyReader; }
+    const ProgramSandbox &sandbox() const { return m_sandbox; }
+    /// The first one in any run.
+    const std::optional<AccessRefusal> &refusal() const { return m_refusal; }
 
     Result<FolderState> createDatabase(Journal journal);
     Result<FolderState> withoutRecords(const FolderState &files);
@@ -63,13 +66,16 @@ private:
     bool shouldRepeat(const StepResult &result) const;
     Result<> restore(const ProgramState &state);
     TracedCommand commandFor(const ProgramStep &step, Patience patience);
-    ProgramRun runOf(const ProgramStep &step, ProgramEnd end) const;
+    ProgramRun runOf(const ProgramStep &step, ProgramEnd end);
     Result<StepResult> resultOf(QList<ProgramRun> runs) const;
     Result<StepResult> send(const ProgramStep &step, Patience patience);
     Result<StepResult> runRace(const ProgramStep &step);
     Result<StepResult> cutPower(const ProgramStep &step);
 
-    QString m_folder, m_file, m_workingDirectory;
+    QString m_folder, m_file;
+    ProgramSandbox m_sandbox;
+    std::optional<AccessRefusal> m_refusal;
+    bool m_needsBytecodeCache = false;
     ProgramLaunch m_launch;
     TracerKind m_tracer;
     const Assignment &m_assignment;

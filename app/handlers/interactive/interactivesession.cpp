@@ -14,7 +14,7 @@ using namespace std::chrono_literals;
 Result<> InteractiveSession::createDatabase()
 {
     m_log.reset();
-    m_workingDirectory.clear();
+    m_hasWorkingDirectory = false;
     m_root = std::make_unique<ScratchFolder>();
     if (auto created = m_root->isValid() ? createFolder(m_root->filePath(u"data"_s)) : m_root->error(); !created)
         return created;
@@ -88,13 +88,13 @@ void InteractiveSession::start(const InteractiveProgram &program, const ProgramS
     const int process = m_slots[0].process ? 1 : 0;
     if (!launch || m_slots[process].process)
         return;
-    if (m_workingDirectory.isEmpty()) {
-        const auto created = createWorkingDirectory(m_root->filePath(u"cwd"_s), launch->sourceFolders());
-        if (!created) {
+    const ProgramSandbox sandbox = launch->sandboxIn(m_folder + u"-private"_s);
+    if (!m_hasWorkingDirectory) {
+        if (const auto created = createWorkingDirectory(sandbox, launch->sourceFolders()); !created) {
             m_error = created.error();
             return;
         }
-        m_workingDirectory = *created;
+        m_hasWorkingDirectory = true;
     }
     if (!m_slots[1 - process].process && m_idle.isValid()) // A lease expires between requests, but not during a pause.
         m_clock.advance(m_idle.nsecsElapsed() / 1000);
@@ -102,7 +102,7 @@ void InteractiveSession::start(const InteractiveProgram &program, const ProgramS
     TracedCommand command = m_assignment.commandFor(*launch, TracerKind::Python, step, m_folder + u'/' + requestfile::name);
     command.onSyscall = [this](const InterceptedSyscall &) { return serve(); };
     command.folder = m_folder;
-    command.workingDirectory = m_workingDirectory;
+    command.sandbox = sandbox;
     command.clock = &m_clock;
     const qsizetype attempt = m_log->begin({{.request = step.request, .entry = step.entry}, program.code, process, killLine});
     m_slots[process] = {std::make_unique<SteppedProcess>(command, startsStepping, killLine), attempt};

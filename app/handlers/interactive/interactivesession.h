@@ -58,7 +58,8 @@ private:
     std::atomic<ServiceMode> m_serviceMode = ServiceMode::Works;
     std::optional<InteractiveLauncher> m_launcher;
     std::unique_ptr<ScratchFolder> m_root;
-    QString m_folder, m_workingDirectory;
+    QString m_folder;
+    bool m_hasWorkingDirectory = false;
     std::unique_ptr<InteractiveLog> m_log; ///< Null until the file exists.
     std::optional<Error> m_error;
     ShiftedClock m_clock;

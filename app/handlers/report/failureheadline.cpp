@@ -99,7 +99,7 @@ QString failureExplanation(const ProgramFailure &failure)
 {
     const ExecutedStep &cause = failure.cause();
     const QString diagnosis = diagnosisOf(failure).text;
-    QStringList sentences{diagnosis};
+    QStringList sentences{diagnosis, refusalText(failure)};
     if (cause.step.withholdsFix) {
         sentences += faultLines(cause);
     } else if (const auto &cut = cause.step.cut) {

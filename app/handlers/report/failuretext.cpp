@@ -542,12 +542,23 @@ QString actualText(const ProgramFailure &failure)
         .arg(QString::number(violation.job), payload);
 }
 
+QString refusalText(const ProgramFailure &failure)
+{
+    for (const ProgramRun &run : failure.steps.constLast().result.runs) {
+        if (run.end.refusal)
+            return run.end.refusal->text();
+    }
+    return {};
+}
+
 QStringList storyOf(const ProgramFailure &failure)
 {
     const ProgramDiagnosis diagnosis = diagnosisOf(failure);
     QStringList lines;
     if (!diagnosis.text.isEmpty())
         lines << diagnosis.text;
+    if (const QString refusal = refusalText(failure); !refusal.isEmpty())
+        lines << refusal;
     if (failure.needsNoFault && failure.assignment->service)
         lines << ProgramText::tr("The program fails even without the faults that this check injects.");
     qsizetype lastStep = 0;

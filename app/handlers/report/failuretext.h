@@ -28,6 +28,8 @@ QString commitSettingsText(const std::optional<CommitSettings> &settings);
 QStringList faultLines(const ExecutedStep &executed);
 QString faultText(const ExecutedStep &executed);
 
+/// What the sandbox refused in the last step. Empty if it refused nothing.
+QString refusalText(const ProgramFailure &failure);
 QString expectedText(const ProgramFailure &failure);
 QString actualText(const ProgramFailure &failure);
 /// The counterexample: its cause, its numbered steps, the expected and actual result, the error output and the lesson. One entry

@@ -141,6 +141,8 @@ Sheet failureSheet(const ProgramReport &report, const ProgramCommand &command)
     sheet.facts[u"warnings"_s] = warnings + appended;
     if (!report.skipped.isEmpty())
         sheet.facts[u"skipped"_s] = skippedStatementsText(report);
+    if (report.refusal)
+        sheet.facts[u"refused"_s] = report.refusal->text();
     if (report.trouble)
         sheet.facts[u"error"_s] = programErrorText(*report.trouble);
     if (report.withoutRecords) {

@@ -28,9 +28,7 @@ QString reasonText(const CheckResult &result)
     case CheckResult::Reason::Unfinished: return ProgramText::tr("Testing stopped before this check.");
     case CheckResult::Reason::Prerequisite:
         return ProgramText::tr("“%1” must pass first.").arg(programCheckTitle(result.prerequisite));
-    case CheckResult::Reason::NotRequested:
-        return ProgramText::tr("This check was not requested.") +
-               (result.check == ProgramCheck::PowerCut ? QStringLiteral(" (--power-cut)") : QString());
+    case CheckResult::Reason::NotRequested: return ProgramText::tr("This check was not requested.");
     case CheckResult::Reason::NotTraced:
         return (ProgramText::tr("Faults cannot be injected, because Retry Lab cannot follow this program here.") + u' ' +
                 result.detail)
@@ -97,6 +95,39 @@ QString missingReplyText(const ProgramError &error)
     if (end.errorOutput.contains("EOFError"))
         parts << ProgramText::tr("The request is in the command-line arguments; standard input is empty.");
     return parts.join(u' ');
+}
+
+QString troubleText(const ProgramError &error)
+{
+    QString text;
+    switch (error.kind) {
+    case ProgramError::Kind::Ended:
+        text = endText(error.end);
+        if (const TraceEntry *caught = firstCaughtError(error.end.trace))
+            text += u' ' + caughtErrorText(*caught);
+        if (const auto &place = error.end.lastLine)
+            text += u' ' + ProgramText::tr("It was at line %1: %2").arg(QString::number(place->line), inOneLine(place->text));
+
+        break;
+    case ProgramError::Kind::NotFollowed:
+        return ProgramText::tr("Retry Lab cannot follow this program, so it cannot supply the services.") + u' ' + error.reason;
+    case ProgramError::Kind::NoAnswer: return missingReplyText(error);
+    case ProgramError::Kind::NeverWrote:
+        text = ProgramText::tr("The program replied but never modified the SQLite file passed as its first argument.");
+        if (const TraceEntry *caught = lastCaughtError(error.end.trace))
+            text += u' ' + caughtErrorText(*caught);
+        if (!error.end.otherFiles.isEmpty())
+            text += u' ' + ProgramText::tr("It wrote to %1 instead.").arg(error.end.otherFiles.join(QStringLiteral(", ")));
+        break;
+    case ProgramError::Kind::OtherFiles:
+        text = ProgramText::tr("The program also writes to files that cannot be restored after a kill: %1. Store all state in "
+                               "the file passed as the first argument, or in the same directory.")
+                   .arg(error.end.otherFiles.join(QStringLiteral(", ")));
+        break;
+    }
+    if (!error.end.errorOutput.trimmed().isEmpty())
+        text += u' ' + ProgramText::tr("Error output: “%1”").arg(errorMessageIn(error.end.errorOutput));
+    return text;
 }
 
 QString lastCommitWarning()
@@ -215,6 +246,8 @@ QStringList programSummary(const ProgramReport &report, bool showsCoverage)
         lines << ProgramText::tr("The file does not read its arguments, so its function submit() was called directly.");
     if (!report.skipped.isEmpty())
         lines.last() = skippedStatementsText(report);
+    if (report.refusal && report.failures().isEmpty() && !report.trouble)
+        lines << report.refusal->text();
     if (const auto isStrict = usesStrictDurability(report); isStrict && showsCoverage)
         lines << durabilityRuleText(*isStrict);
     if (const auto first = std::ranges::find(report.checks, Status::Failed, &CheckResult::status); first != report.checks.end())
@@ -226,7 +259,7 @@ QStringList programSummary(const ProgramReport &report, bool showsCoverage)
                      .arg(locale.toString(report.power->cutPoints), locale.toString(report.power->states));
     }
     if (report.power && report.power->mayUndo)
-        lines << lastCommitWarning() << ProgramText::tr("This program fails the strict rule (--strict-durability).");
+        lines << lastCommitWarning() << ProgramText::tr("This program fails the strict durability rule.");
     if (report.afterRecords.jobs > 1)
         lines << ProgramText::tr("A retry repeats the job once its record is deleted, so keep records for "
                                  "longer than clients may retry.");
@@ -238,35 +271,7 @@ QStringList programSummary(const ProgramReport &report, bool showsCoverage)
 
 QString programErrorText(const ProgramError &error)
 {
-    QString text;
-    switch (error.kind) {
-    case ProgramError::Kind::Ended:
-        text = endText(error.end);
-        if (const TraceEntry *caught = firstCaughtError(error.end.trace))
-            text += u' ' + caughtErrorText(*caught);
-        if (const auto &place = error.end.lastLine)
-            text += u' ' + ProgramText::tr("It was at line %1: %2").arg(QString::number(place->line), inOneLine(place->text));
-
-        break;
-    case ProgramError::Kind::NotFollowed:
-        return ProgramText::tr("Retry Lab cannot follow this program, so it cannot supply the services.") + u' ' + error.reason;
-    case ProgramError::Kind::NoAnswer: return missingReplyText(error);
-    case ProgramError::Kind::NeverWrote:
-        text = ProgramText::tr("The program replied but never modified the SQLite file passed as its first argument.");
-        if (const TraceEntry *caught = lastCaughtError(error.end.trace))
-            text += u' ' + caughtErrorText(*caught);
-        if (!error.end.otherFiles.isEmpty())
-            text += u' ' + ProgramText::tr("It wrote to %1 instead.").arg(error.end.otherFiles.join(QStringLiteral(", ")));
-        break;
-    case ProgramError::Kind::OtherFiles:
-        text = ProgramText::tr("The program also writes to files that cannot be restored after a kill: %1. Store all state in "
-                               "the file passed as the first argument, or in the same directory.")
-                   .arg(error.end.otherFiles.join(QStringLiteral(", ")));
-        break;
-    }
-    if (!error.end.errorOutput.trimmed().isEmpty())
-        text += u' ' + ProgramText::tr("Error output: “%1”").arg(errorMessageIn(error.end.errorOutput));
-    return text;
+    return error.end.refusal ? error.end.refusal->text() + u' ' + troubleText(error) : troubleText(error);
 }
 
 /// Node prints an indented stack trace and its version after the message.

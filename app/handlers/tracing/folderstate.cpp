@@ -1,5 +1,6 @@
 #include "handlers/tracing/folderstate.h"
 
+#include "support/files/ownfolder.h"
 #include "support/files/writeerror.h"
 #include "support/platform/startfailure.h"
 
@@ -47,7 +48,7 @@ Result<> FolderState::write(const QString &folder) const
     for (const QFileInfo &old :
          QDir(folder).entryInfoList(QDir::AllEntries | QDir::Hidden | QDir::System | QDir::NoDotAndDotDot)) {
         if (old.isDir() && !old.isSymLink())
-            QDir(old.filePath()).removeRecursively();
+            removeOwnFolder(old.filePath());
         else if (QFile file(old.filePath()); !file.remove() && file.exists()) // A journal would be applied to the new database.
             return Error{ErrorCode::FileNotWritable, file.fileName(), file.errorString()};
     }

@@ -1,6 +1,9 @@
 #include "handlers/tracing/processsupervisor.h"
 
+#include "handlers/sandbox/confinement.h"
+#include "handlers/sandbox/sandboxlaunch.h"
 #include "handlers/tracing/processtree.h"
+#include "handlers/tracing/shiftedclock.h"
 #include "handlers/tracing/syscallfilter.h"
 #include "support/i18n/contexts.h"
 #include "support/platform/death.h"
@@ -12,6 +15,7 @@
 #include <algorithm>
 #include <array>
 #include <cerrno>
+#include <charconv>
 #include <csignal>
 #include <cstdio>
 #include <cstdlib>
@@ -19,7 +23,6 @@
 #include <fcntl.h>
 #include <linux/seccomp.h>
 #include <sys/prctl.h>
-#include <sys/resource.h>
 #include <sys/socket.h>
 #include <sys/syscall.h>
 #include <sys/wait.h>
@@ -27,8 +30,6 @@
 #include <unistd.h>
 #include <utility>
 #include <vector>
-
-extern char **environ;
 
 #ifndef SECCOMP_FILTER_FLAG_WAIT_KILLABLE_RECV // The headers may be older than Linux 5.19.
 #define SECCOMP_FILTER_FLAG_WAIT_KILLABLE_RECV (1UL << 5)
@@ -96,9 +97,23 @@ struct LaunchParameters
     int terminal;
     int errors;
     Channel channel;
+    const Confinement &confine;
+    const QList<int> &clockDescriptors;
 };
 
-constexpr rlim_t kMaxFileBytes = 256 << 20; // A backstop for writes whose size the tracer cannot see.
+/// Lets the program and its descendants open the clock's files through the program's own entry in /proc.
+void shareClock(const LaunchParameters &launch)
+{
+    constexpr std::size_t kWidth = sizeof ShiftedClock::processPlaceholder - 1;
+    for (const int descriptor : launch.clockDescriptors)
+        fcntl(descriptor, F_SETFD, 0);
+    for (char *const *entry = launch.environment; *entry; ++entry) {
+        if (char *place = std::strstr(*entry, ShiftedClock::processPlaceholder)) {
+            std::memset(place, '/', kWidth);
+            std::to_chars(place, place + kWidth, getpid());
+        }
+    }
+}
 
 [[noreturn]] void execProgram(const LaunchParameters &launch)
 {
@@ -115,9 +130,9 @@ constexpr rlim_t kMaxFileBytes = 256 << 20; // A backstop for writes whose size 
     sigset_t none;
     sigemptyset(&none);
     sigprocmask(SIG_SETMASK, &none, nullptr);
-    const rlimit noCore{0, 0}, file{kMaxFileBytes, kMaxFileBytes};
-    setrlimit(RLIMIT_CORE, &noCore);
-    setrlimit(RLIMIT_FSIZE, &file);
+    limitFileSizes();
+    launch.confine();
+    shareClock(launch);
     prctl(PR_SET_NO_NEW_PRIVS, 1, 0, 0, 0);
     const auto installFilter = [&](unsigned flags) {
         return int(syscall(__NR_seccomp, SECCOMP_SET_MODE_FILTER, SECCOMP_FILTER_FLAG_NEW_LISTENER | flags, &launch.filter));
@@ -235,9 +250,11 @@ QList<QByteArray> utf8Of(const QStringList &texts)
 
 } // namespace
 
-Result<std::unique_ptr<ProcessSupervisor>> ProcessSupervisor::start(const QStringList &argv, const QStringList &extraEnvironment,
-                                                                    const QString &workingDirectory)
+Result<std::unique_ptr<ProcessSupervisor>> ProcessSupervisor::start(const TracedCommand &command)
 {
+    const QStringList &argv = command.argv;
+    if (const auto created = command.sandbox.createFolders(); !created)
+        return created.error();
     std::unique_ptr<ProcessSupervisor> supervisor(new ProcessSupervisor);
     supervisor->m_terminal = moveAboveStdio(posix_openpt(O_RDWR | O_NOCTTY | O_CLOEXEC | O_NONBLOCK));
     std::array<char, 64> name{};
@@ -250,6 +267,11 @@ Result<std::unique_ptr<ProcessSupervisor>> ProcessSupervisor::start(const QStrin
         return tracingError(argv, errno);
     cfmakeraw(&mode); // Pass the output through unchanged.
     tcsetattr(supervisor->m_slave, TCSANOW, &mode);
+    ProgramSandbox sandbox = command.sandbox;
+    sandbox.writable << QFile::decodeName(name.data()); // For /dev/stdout.
+    const auto confine = confinementFor(sandbox, argv.constFirst());
+    if (!confine)
+        return confine.error();
     std::array<int, 2> errors{-1, -1}, channel{-1, -1};
     if (pipe2(errors.data(), O_CLOEXEC) != 0)
         return tracingError(argv, errno);
@@ -261,20 +283,17 @@ Result<std::unique_ptr<ProcessSupervisor>> ProcessSupervisor::start(const QStrin
     supervisor->m_channel = moveAboveStdio(channel[0]);
     channel[1] = moveAboveStdio(channel[1]);
 
-    const QList<QByteArray> overrides = utf8Of(extraEnvironment);
-    const QByteArray directory = QFile::encodeName(workingDirectory);
-    QList<QByteArray> argumentTexts = utf8Of(argv), environmentTexts = overrides;
-    for (char **one = environ; *one; ++one) {
-        const QByteArray entry(*one), prefix = entry.left(entry.indexOf('=') + 1);
-        if (std::ranges::none_of(overrides, [&prefix](const QByteArray &extra) { return extra.startsWith(prefix); }))
-            environmentTexts << entry;
-    }
+    const QByteArray directory = QFile::encodeName(sandbox.workingDirectory());
+    const QList<int> clockDescriptors = command.clock ? command.clock->descriptors() : QList<int>();
+    QList<QByteArray> argumentTexts = utf8Of(argv);
+    QList<QByteArray> environmentTexts = utf8Of(environmentIn(sandbox, command.environment).toStringList());
     const std::vector<char *> arguments = pointersTo(argumentTexts), environment = pointersTo(environmentTexts);
     std::vector<sock_filter> filter = syscallFilter();
     const LaunchParameters launch{arguments.data(),      environment.data(),
                                   directory.constData(), {static_cast<unsigned short>(filter.size()), filter.data()},
                                   supervisor->m_slave,   supervisor->m_errorsWriteEnd,
-                                  {channel[1]}};
+                                  {channel[1]},          *confine,
+                                  clockDescriptors};
     const pid_t parent = getpid();
     supervisor->m_pid = fork();
     if (supervisor->m_pid == 0)

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "support/base/error.h"
+#include "handlers/tracing/tracedcommand.h"
 
 #include <QStringList>
 
@@ -17,10 +17,8 @@ namespace retrylab {
 class ProcessSupervisor
 {
 public:
-    /// `argv` begins with the program's path. `extraEnvironment` ("NAME=VALUE") overrides this process's environment. An empty
-    /// `workingDirectory` is that of this process.
-    static Result<std::unique_ptr<ProcessSupervisor>> start(const QStringList &argv, const QStringList &extraEnvironment,
-                                                            const QString &workingDirectory);
+    /// Uses the command's arguments, sandbox, environment and clock.
+    static Result<std::unique_ptr<ProcessSupervisor>> start(const TracedCommand &command);
     /// Kills any remaining processes.
     ~ProcessSupervisor();
     ProcessSupervisor(const ProcessSupervisor &) = delete;

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "support/base/error.h"
+#include "handlers/sandbox/programsandbox.h"
 
 #include <QStringList>
 
@@ -11,6 +11,7 @@ struct ProgramCommand
 {
     QStringList argv;       ///< The program's path and its fixed arguments.
     QString directory = {}; ///< Where the program expects to be started. Empty for the current directory.
+    ProgramSandbox sandbox = {};
 
     /// Splits a typed command, honouring quotes and ~/, without a shell. A script's name alone is enough. Fails if the
     /// program does not exist. Python is looked for only when the program is started.

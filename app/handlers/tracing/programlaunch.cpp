@@ -1,5 +1,7 @@
 #include "handlers/tracing/programlaunch.h"
 
+#include "handlers/sandbox/sandboxlaunch.h"
+#include "handlers/sandbox/toolchain.h"
 #include "handlers/tracing/shiftedclock.h"
 #include "support/files/writeerror.h"
 #include "support/i18n/contexts.h"
@@ -48,12 +50,21 @@ QStringList withPythonNamed(const QStringList &argv)
     return isNamed || hasNoOtherInterpreter ? QStringList{u"python3"_s} + argv : argv;
 }
 
+/// The user's own interpreter is trusted, but not one that came with the program.
+ProgramSandbox sandboxForInterpreter(const QString &path, const ProgramSandbox &sandbox)
+{
+    const QStringList writable = sandbox.writablePaths();
+    if (isWithin(QDir::cleanPath(path), writable) || isWithin(QFileInfo(path).canonicalFilePath(), writable))
+        return sandbox;
+    return {.trust = ProgramSandbox::Trust::Full};
+}
+
 /// The standard output of a short helper command. It is empty if the command fails, unless the machine is at fault.
-Result<QByteArray> helperOutput(const QStringList &argv)
+Result<QByteArray> helperOutput(const QStringList &argv, const ProgramSandbox &sandbox)
 {
     BoundProcess process;
-    if (const auto launched = process.launch(argv.constFirst(), argv.sliced(1)); !launched)
-        return isMachineStartFailure(launched.error()) ? Result<QByteArray>(launched.error()) : QByteArray();
+    if (const auto launched = launchIn(sandbox, process, argv); !launched)
+        return blamesMachine(launched.error().detail) ? Result<QByteArray>(launched.error()) : QByteArray();
     if (process.waitForFinished() && process.exitStatus() == QProcess::NormalExit && process.exitCode() == 0)
         return process.readAllStandardOutput();
     if (const QString cause = machineFailureIn(QString::fromLocal8Bit(process.readAllStandardError())); !cause.isEmpty())
@@ -61,11 +72,11 @@ Result<QByteArray> helperOutput(const QStringList &argv)
     return QByteArray();
 }
 
-Result<QString> nodeBehindShim(const QString &program)
+Result<QString> nodeBehindShim(const QString &program, const ProgramSandbox &sandbox)
 {
     if (!program.endsWith(u"/node") || shebangOf(program).isNull())
         return program;
-    const Result<QByteArray> output = helperOutput({program, u"-p"_s, u"process.execPath"_s});
+    const Result<QByteArray> output = helperOutput({program, u"-p"_s, u"process.execPath"_s}, sandbox);
     if (!output)
         return output.error();
     const QFileInfo real(QFile::decodeName(output->trimmed()));
@@ -83,13 +94,6 @@ qsizetype pythonTargetIn(const QStringList &argv)
             return (argv[i] == u"-m" ? i + 1 < argv.size() : QFileInfo(argv[i]).isFile() && !argv[i].endsWith(u".pyz")) ? i : -1;
     }
     return -1;
-}
-
-Result<> writeRunner(const QString &folder)
-{
-    if (auto created = createFolder(folder); !created)
-        return created;
-    return FolderState::read(u":/runner"_s).write(folder);
 }
 
 Error cannotFollow(const QString &reason)
@@ -146,6 +150,8 @@ Result<ProgramLaunch> ProgramLaunch::prepare(const ProgramCommand &command)
     const QDir directory(command.directory.isEmpty() ? QDir::currentPath() : command.directory);
     launch.m_sourceFolders << directory.absolutePath();
     QStringList &argv = launch.m_argv = withPythonNamed(command.argv);
+    launch.m_sandbox = command.sandbox;
+    launch.m_interpreterSandbox = sandboxForInterpreter(argv.constFirst(), command.sandbox);
     for (qsizetype i = 1; i < argv.size(); ++i) {
         const QFileInfo file(directory, argv[i]);
         const bool isScript = file.isFile() && (argv[i].contains(u'.') || argv[i].contains(u'/') || isPythonName(argv[0]));
@@ -160,10 +166,10 @@ Result<ProgramLaunch> ProgramLaunch::prepare(const ProgramCommand &command)
                 "“%1” has Windows line endings (CRLF), which break its #! line. Save it with LF.");
             return Error{ErrorCode::BadArgument, text.arg(QFileInfo(argv.constFirst()).fileName()), {}};
         }
-        const Result<QString> program = nodeBehindShim(argv.constFirst());
+        const Result<QString> program = nodeBehindShim(argv.constFirst(), launch.m_interpreterSandbox);
         if (!program)
             return program.error();
-        argv.first() = *program;
+        launch.useInterpreter(*program);
         return launch;
     }
     const QString name = QFileInfo(argv.constFirst()).fileName(), onPath = QStandardPaths::findExecutable(name);
@@ -186,13 +192,36 @@ Result<ProgramLaunch> ProgramLaunch::prepare(const ProgramCommand &command)
             return found.error();
         launch.m_python = *found;
     } else {
-        const auto probed = probePython(interpreter);
+        const auto probed = probePython(interpreter, launch.m_interpreterSandbox);
         if (!probed)
             return probed.error();
         launch.m_python = *probed;
     }
-    argv.first() = launch.m_python ? launch.m_python->executable : interpreter.constFirst();
+    launch.useInterpreter(launch.m_python ? launch.m_python->executable : interpreter.constFirst());
     return launch;
+}
+
+void ProgramLaunch::useInterpreter(const QString &executable)
+{
+    m_argv.first() = executable;
+    if (m_sandbox.trust == ProgramSandbox::Trust::Class && m_interpreterSandbox.trust == ProgramSandbox::Trust::Full)
+        m_sandbox.readable += installationOf(executable);
+    m_sandbox.readable.removeDuplicates();
+}
+
+ProgramSandbox ProgramLaunch::sandboxIn(const QString &privateFolder) const
+{
+    ProgramSandbox sandbox = m_sandbox;
+    sandbox.privateFolder = privateFolder;
+    return sandbox;
+}
+
+Result<> ProgramLaunch::writeRunner(const QString &folder)
+{
+    if (auto created = createFolder(folder); !created)
+        return created;
+    m_sandbox.readable += canonicalPaths({folder});
+    return FolderState::read(u":/runner"_s).write(folder);
 }
 
 Result<> ProgramLaunch::installRunner(const QString &folder, const std::stop_token &stop)
@@ -211,7 +240,10 @@ Result<> ProgramLaunch::installRunner(const QString &folder, const std::stop_tok
     m_runnerRequest = QStringList{u"selftest"_s, {}};
     ShiftedClock clock;
     TracedCommand selfTest = commandFor(TracerKind::Python, {scratch + u"/test"_s});
-    selfTest.folder = selfTest.workingDirectory = scratch;
+    selfTest.folder = scratch;
+    selfTest.sandbox = m_interpreterSandbox;
+    selfTest.sandbox.readable << folder;
+    selfTest.sandbox.privateFolder = folder + u"/private"_s;
     selfTest.clock = &clock;
     selfTest.stop = stop;
     auto end = runTraced(selfTest);
@@ -258,7 +290,7 @@ Result<bool> ProgramLaunch::callSubmitFunction(const QString &folder)
 
 Result<QList<SkippedStatement>> ProgramLaunch::skippedStatements() const
 {
-    const Result<QByteArray> output = helperOutput(m_argv);
+    const Result<QByteArray> output = helperOutput(m_argv, m_sandbox);
     if (!output)
         return output.error();
     QList<SkippedStatement> all;
@@ -285,6 +317,7 @@ TracedCommand ProgramLaunch::commandFor(TracerKind tracer, const QStringList &ar
             .argv = usesRunner ? m_runnerArgv : m_argv + arguments,
             .runnerRequest = usesRunner ? QStringList{QString::number(m_epochUs)} + m_runnerRequest + arguments : QStringList(),
             .folder = {},
+            .sandbox = m_sandbox,
             .environment = m_python ? fixed + m_python->environment : fixed};
 }
 

@@ -28,12 +28,19 @@ public:
     /// After installRunner(), makes the runner call a function of the script, with this function of the module `services`. The
     /// arguments of commandFor() then begin with the script's function and the options in runner/assignment.py.
     void callFunctionsWith(const QString &service);
-    /// Fills in the tracer, the arguments and the environment.
+    /// Fills in the tracer, the arguments, the sandbox and the environment.
     TracedCommand commandFor(TracerKind tracer, const QStringList &arguments) const;
     /// The folders whose files the program may open by a relative path.
     const QStringList &sourceFolders() const { return m_sourceFolders; }
+    /// The command's sandbox, with a private folder that must be canonical.
+    ProgramSandbox sandboxIn(const QString &privateFolder) const;
 
 private:
+    Result<> writeRunner(const QString &folder);
+    void useInterpreter(const QString &executable);
+
+    ProgramSandbox m_sandbox;
+    ProgramSandbox m_interpreterSandbox; ///< For running the interpreter without the program.
     QStringList m_argv;
     std::optional<PythonInterpreter> m_python;
     QStringList m_sourceFolders;

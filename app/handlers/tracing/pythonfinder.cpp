@@ -1,5 +1,6 @@
 #include "handlers/tracing/pythonfinder.h"
 
+#include "handlers/sandbox/sandboxlaunch.h"
 #include "handlers/tracing/pythonlocations.h"
 #include "support/base/logging.h"
 #include "support/i18n/contexts.h"
@@ -72,7 +73,7 @@ QString causeOfPythonFailure(QProcess &python)
 }
 
 /// Returns what the interpreter prints about itself, which is nothing for Python 2. `overrides` are "NAME=VALUE".
-Result<QByteArray> queryPython(const QStringList &command, const QStringList &overrides)
+Result<QByteArray> queryPython(const QStringList &command, const ProgramSandbox &sandbox, const QStringList &overrides)
 {
     // The current directory is taken off the module path, so that no file in it is imported.
     const QString query = u"import sys; sys.version_info[0] < 3 and sys.exit(); "
@@ -80,17 +81,13 @@ Result<QByteArray> queryPython(const QStringList &command, const QStringList &ov
                           "base = getattr(sys, '_base_executable', sys.executable); "
                           "print('%d.%d.%d' % sys.version_info[:3], sys.executable.encode().hex(), base.encode().hex(), "
                           "sqlite3.sqlite_version)"_s;
-    QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
-    for (const QString &entry : condaEnvironmentFor(command.constFirst()) + overrides)
-        environment.insert(entry.section(u'=', 0, 0), entry.section(u'=', 1));
     // Otherwise the launchers for Windows install a Python when they find none.
-    environment.insert(u"PYTHON_MANAGER_AUTOMATIC_INSTALL"_s, u"false"_s);
-    environment.remove(u"PYLAUNCHER_ALLOW_INSTALL"_s);
-    environment.remove(u"PYLAUNCHER_ALWAYS_INSTALL"_s);
+    const QStringList noInstall{u"PYTHON_MANAGER_AUTOMATIC_INSTALL=false"_s, u"PYLAUNCHER_ALLOW_INSTALL"_s,
+                                u"PYLAUNCHER_ALWAYS_INSTALL"_s};
+    const QStringList environment = condaEnvironmentFor(command.constFirst()) + overrides + noInstall;
     BoundProcess process;
-    process.setProcessEnvironment(environment);
     suppressLoaderDialogs();
-    if (const auto launched = process.launch(command.constFirst(), command.mid(1) << u"-c"_s << query); !launched)
+    if (const auto launched = launchIn(sandbox, process, command + QStringList{u"-c"_s, query}, environment); !launched)
         return launched.error();
     process.closeWriteChannel();
     if (!process.waitForFinished())
@@ -106,11 +103,13 @@ bool isPythonLauncher(const QString &program)
     return QFileInfo(program).baseName().toLower() == u"py" || PythonInterpreter{program, {}}.isFromStore();
 }
 
-Result<std::optional<PythonInterpreter>> diagnoseFailedProbe(const QStringList &command, const Error &failure)
+Result<std::optional<PythonInterpreter>> diagnoseFailedProbe(const QStringList &command, const ProgramSandbox &sandbox,
+                                                             const Error &failure)
 {
     if (isMachineStartFailure(failure))
         return failure;
-    if (const QString home = qEnvironmentVariable("PYTHONHOME"); !home.isEmpty() && queryPython(command, {kNoPythonHome})) {
+    if (const QString home = qEnvironmentVariable("PYTHONHOME");
+        !home.isEmpty() && queryPython(command, sandbox, {kNoPythonHome})) {
         const QString cause = ProgramText::tr("The environment variable PYTHONHOME is set to “%1”, which does not contain the "
                                               "library of this Python. Unset it, then start Retry Lab again.");
         return Error{ErrorCode::CannotStart, command.constFirst(), cause.arg(home)};
@@ -122,13 +121,13 @@ Result<std::optional<PythonInterpreter>> diagnoseFailedProbe(const QStringList &
 
 } // namespace
 
-Result<std::optional<PythonInterpreter>> probePython(const QStringList &command)
+Result<std::optional<PythonInterpreter>> probePython(const QStringList &command, const ProgramSandbox &sandbox)
 {
     // PYTHONHOME would point the included Python to the library of another one.
     const QStringList ownHome = command.constFirst() == includedPython() ? QStringList{kNoPythonHome} : QStringList();
-    const Result<QByteArray> output = queryPython(command, ownHome);
+    const Result<QByteArray> output = queryPython(command, sandbox, ownHome);
     if (!output)
-        return diagnoseFailedProbe(command, output.error());
+        return diagnoseFailedProbe(command, sandbox, output.error());
     const QList<QByteArray> fields = output->trimmed().split('\n').constLast().split(' ');
     const auto path = [&fields](int index) {
         return QDir::fromNativeSeparators(QString::fromUtf8(QByteArray::fromHex(fields[index])));
@@ -150,7 +149,7 @@ Result<PythonInterpreter> findPython(const QStringList &preferred)
     std::optional<PythonInterpreter> fallback;
     std::optional<Error> firstFailure;
     for (const QString &program : selector.isEmpty() ? pythonLocations(preferred.value(0)) : preferred.first(1)) {
-        const auto probed = probePython(QStringList{program} + selector);
+        const auto probed = probePython(QStringList{program} + selector, {.trust = ProgramSandbox::Trust::Full});
         if (!probed && isMachineStartFailure(probed.error())) // Going on could select another Python than the next attempt does.
             return probed.error();
         if (!probed && !firstFailure)

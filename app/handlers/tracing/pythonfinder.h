@@ -1,6 +1,6 @@
 #pragma once
 
-#include "support/base/error.h"
+#include "handlers/sandbox/programsandbox.h"
 
 #include <QStringList>
 #include <QVersionNumber>
@@ -23,7 +23,7 @@ struct PythonInterpreter
 };
 
 /// Runs the command. Returns nothing if it is not a Python 3, and ErrorCode::CannotStart with the cause if it fails. Blocks.
-Result<std::optional<PythonInterpreter>> probePython(const QStringList &command);
+Result<std::optional<PythonInterpreter>> probePython(const QStringList &command, const ProgramSandbox &sandbox);
 
 /// Tries pythonLocations() in order. A Python that is too old or from the Microsoft Store is the last resort.
 /// The error is ErrorCode::CannotStart if an installed Python fails, and otherwise says how to install one. Blocks.

@@ -163,6 +163,7 @@ private:
     qint64 m_written = 0;
     qint64 m_sleptUs = 0;
     std::optional<Error> m_error;
+    RefusalLog m_refusals;
     RunProgress m_progress;
     int m_writeStatements = 0;
     int m_serviceCalls = 0;
@@ -207,6 +208,8 @@ Result<ProgramEnd> PythonTracer::runToEnd()
     if (m_error)
         return *m_error;
     end.output = m_output;
+    end.refusal = m_refusals.first();
+    end.lacksBytecode = m_refusals.lacksBytecode();
     end.writeStatements = m_writeStatements;
     end.lastReadingUs = m_lastReadingUs;
     end.assumedTransaction = m_assumedTransaction;
@@ -294,7 +297,10 @@ void PythonTracer::handleNote(const RunnerMessage &message)
     } else if (message.kind == "nothread") {
         m_error = Error{ErrorCode::CannotStart, m_command.argv.constFirst(), QString::fromUtf8(message.data)};
         m_process.finish(Reason::Stopped);
-    } else if (message.kind == "outside" && !isSystemFileOrCache(message.file, m_command)) {
+    } else if (message.kind == "attempt") {
+        const auto kind = AccessKind(std::clamp<qint64>(message.first, 0, qint64(AccessKind::Socket)));
+        m_refusals.noteAttempt(m_command.sandbox, kind, message.file);
+    } else if (message.kind == "outside" && !isSystemFileOrCache(message.file, m_command.sandbox)) {
         if (m_outsideFiles.size() < kMaxOutsideFiles)
             m_outsideFiles.insert(message.file, message.first != 0);
         countWritten(message.second);

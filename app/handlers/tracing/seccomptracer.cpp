@@ -1,4 +1,5 @@
 #include "handlers/tracing/lockrequest.h"
+#include "handlers/tracing/pathrequest.h"
 #include "handlers/tracing/preload/diskerrors.h"
 #include "handlers/tracing/processsupervisor.h"
 #include "handlers/tracing/processtree.h"
@@ -139,6 +140,7 @@ private:
     TraceRecorder m_recorder;
     SleepReader m_sleeps;
     ProgramEnd m_end;
+    RefusalLog m_refusals;
     ExternalFiles m_externalFiles;
     QHash<quint32, SyscallKind> m_lastKindByThread; ///< The last intercepted call of each thread.
     qint64 m_written = 0;
@@ -307,6 +309,11 @@ InterceptedSyscall SyscallTracer::describe(const seccomp_notif &notification, Sy
     InterceptedSyscall call{.outputSize = m_end.output.size()};
     if (kind == SyscallKind::Sleep)
         m_sleeps.describe(notification, call);
+    if (kind == SyscallKind::PathChange) {
+        notePathChange(m_refusals, m_command.sandbox, notification);
+        m_end.refusal = m_refusals.first();
+        m_end.lacksBytecode = m_refusals.lacksBytecode();
+    }
     if (kind == SyscallKind::PathChange || kind == SyscallKind::Sleep || kind == SyscallKind::SyncAll) {
         call.kind = kind == SyscallKind::PathChange ? InterceptedSyscall::Kind::PathChange
                     : kind == SyscallKind::Sleep    ? InterceptedSyscall::Kind::Sleep
@@ -321,12 +328,11 @@ InterceptedSyscall SyscallTracer::describe(const seccomp_notif &notification, Sy
     const bool isInside = path.startsWith(m_folder) && (path.size() == m_folder.size() || path[m_folder.size()] == '/');
     const qint64 bytes = kind == SyscallKind::Write ? bytesOf(notification.data) : 0;
     if (!isInside && kind != SyscallKind::Sync && kind != SyscallKind::Lock &&
-        !isSystemFileOrCache(QFile::decodeName(path), m_command)) {
+        !isSystemFileOrCache(QFile::decodeName(path), m_command.sandbox)) {
         m_externalFiles.add(process, number, path);
         m_written += bytes;
     }
-    if (kind == SyscallKind::Lock && !m_command.workingDirectory.isEmpty() &&
-        path.startsWith(QFile::encodeName(m_command.workingDirectory) + '/')) {
+    if (kind == SyscallKind::Lock && isWithin(QFile::decodeName(path), {m_command.sandbox.privateFolder})) {
         call.kind = InterceptedSyscall::Kind::Lock;
         describeLock(notification, call);
     }
@@ -364,7 +370,7 @@ void SyscallTracer::respond(const seccomp_notif &notification, int error, bool e
 
 Result<ProgramEnd> runUnderSeccomp(const TracedCommand &command)
 {
-    const auto supervisor = ProcessSupervisor::start(command.argv, command.environment, command.workingDirectory);
+    const auto supervisor = ProcessSupervisor::start(command);
     if (!supervisor)
         return supervisor.error();
     return SyscallTracer(command, **supervisor).runToEnd();

@@ -1,11 +1,12 @@
 #include "handlers/tracing/shiftedclock.h"
 
-#include <QCoreApplication>
-
 #include <new>
+#include <utility>
 
 #ifdef Q_OS_LINUX
+#include <fcntl.h>
 #include <sys/mman.h>
+#include <unistd.h>
 #endif
 
 namespace retrylab {
@@ -14,15 +15,20 @@ namespace {
 
 QString descriptorPath(const QFile &file)
 {
-    return QStringLiteral("/proc/%1/fd/%2").arg(QCoreApplication::applicationPid()).arg(file.handle());
+    return QStringLiteral("/proc/%1/fd/%2").arg(QLatin1StringView(ShiftedClock::processPlaceholder)).arg(file.handle());
 }
 
 bool createInMemory([[maybe_unused]] QFile &file, [[maybe_unused]] const char *name, [[maybe_unused]] const QByteArray &contents)
 {
 #ifdef Q_OS_LINUX
-    const int descriptor = memfd_create(name, MFD_CLOEXEC);
-    return descriptor >= 0 && file.open(descriptor, QIODevice::ReadWrite, QFile::AutoCloseHandle) &&
-           file.write(contents) == contents.size() && file.flush();
+    constexpr int kAboveShellDescriptors = 100; // A script's "exec 9>lock" must not replace it.
+    int descriptor = memfd_create(name, MFD_CLOEXEC | MFD_ALLOW_SEALING);
+    if (descriptor < 0)
+        return false;
+    if (const int higher = fcntl(descriptor, F_DUPFD_CLOEXEC, kAboveShellDescriptors); higher >= 0)
+        close(std::exchange(descriptor, higher));
+    return file.open(descriptor, QIODevice::ReadWrite, QFile::AutoCloseHandle) && file.write(contents) == contents.size() &&
+           file.flush() && fcntl(descriptor, F_ADD_SEALS, F_SEAL_SHRINK) == 0; // Truncating a mapped file would crash us.
 #else
     return false;
 #endif
@@ -42,7 +48,7 @@ bool isGoExecutable(const QString &path)
 
 } // namespace
 
-QStringList ShiftedClock::preloadEnvironment()
+QStringList ShiftedClock::preloadEnvironment(const QString &otherLibraries)
 {
     QFile builtIn(QStringLiteral(":/clockshift.so"));
     if (!m_library.isOpen() && builtIn.open(QIODevice::ReadOnly) &&
@@ -53,9 +59,14 @@ QStringList ShiftedClock::preloadEnvironment()
     }
     if (m_offset == &m_ownOffset)
         return {};
-    const QString libraries = descriptorPath(m_library) + u' ' + qEnvironmentVariable("LD_PRELOAD");
+    const QString libraries = descriptorPath(m_library) + u' ' + otherLibraries;
     return {QStringLiteral("LD_PRELOAD=") + libraries.trimmed(),
             QStringLiteral("RETRYLAB_CLOCK=") + descriptorPath(m_offsetFile)};
+}
+
+QList<int> ShiftedClock::descriptors() const
+{
+    return m_offsetFile.isOpen() ? QList{m_library.handle(), m_offsetFile.handle()} : QList<int>();
 }
 
 void ShiftedClock::advance(qint64 microseconds)

@@ -13,14 +13,18 @@ class ShiftedClock
 {
 public:
     static constexpr qint64 hourUs = 3'600'000'000;
+    static constexpr char processPlaceholder[] = "@PROGRAM@";
 
     void setOffsetUs(qint64 offset) { *m_offset = offset; }
     /// Takes effect at once, also in running programs.
     void advance(qint64 microseconds);
     qint64 offsetUs() const { return *m_offset; }
 
-    /// The variables that preload the library. Empty if that is not possible. Call it before the clock is used.
-    QStringList preloadEnvironment();
+    /// The variables that preload the library before `otherLibraries`. Empty if that is not possible. Call it before the clock is
+    /// used. A confined program cannot open this process's descriptors, so it must inherit descriptors(), and its process ID must
+    /// replace processPlaceholder.
+    QStringList preloadEnvironment(const QString &otherLibraries);
+    QList<int> descriptors() const;
     /// Whether a running process reads this clock through the library.
     bool affects(int process) const;
 

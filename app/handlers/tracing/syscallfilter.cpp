@@ -1,24 +1,17 @@
 #include "handlers/tracing/syscallfilter.h"
 
+#include "handlers/sandbox/seccompdata.h"
+
 #include <cerrno>
 #include <cstddef>
 #include <fcntl.h>
 #include <iterator>
-#include <linux/audit.h>
 #include <linux/seccomp.h>
 #include <sys/syscall.h>
 
 namespace retrylab {
 
 namespace {
-
-#if defined(__x86_64__)
-constexpr unsigned kArchitecture = AUDIT_ARCH_X86_64;
-#elif defined(__aarch64__)
-constexpr unsigned kArchitecture = AUDIT_ARCH_AARCH64;
-#else
-#error "Name the architecture, as linux/audit.h does."
-#endif
 
 struct SyscallRule
 {
@@ -68,11 +61,6 @@ constexpr FlagRule kFlagRules[] = {
     {__NR_open, 1, O_CREAT | O_TRUNC, SyscallKind::PathChange},
 #endif
 };
-
-constexpr unsigned argumentAt(int index)
-{
-    return unsigned(offsetof(seccomp_data, args) + sizeof(__u64) * std::size_t(index)); // The low 32 bits (little-endian).
-}
 
 } // namespace
 

@@ -26,24 +26,7 @@ Result<ProgramEnd> runUntraced(const TracedCommand &command)
     return end;
 }
 
-} // namespace
-
-bool isSystemFileOrCache(const QString &path, const TracedCommand &command)
-{
-    const bool isPrivate = !command.workingDirectory.isEmpty() && path.startsWith(command.workingDirectory + u'/');
-    if (isPrivate) // The temporary folder may itself be in /dev/shm or in a cache.
-        return path.contains(u"/__pycache__/");
-    return path.startsWith(u"/dev/") || path.startsWith(u"/proc/") || path.startsWith(u"/sys/") ||
-           path.contains(u"/__pycache__/") || path.contains(u"/.cache/");
-}
-
-Error diskErrorIn(const TracedCommand &command, bool isFull, const QString &cause)
-{
-    return isFull || isDiskNearlyFull(command.folder) ? Error{ErrorCode::DiskFull, command.folder, cause}
-                                                      : ioError(command.folder, cause);
-}
-
-Result<ProgramEnd> runTraced(const TracedCommand &command)
+Result<ProgramEnd> runUnderTracer(const TracedCommand &command)
 {
     if (command.tracer == TracerKind::Python)
         return runUnderPythonRunner(command);
@@ -54,6 +37,50 @@ Result<ProgramEnd> runTraced(const TracedCommand &command)
 #else
     return Error{ErrorCode::CannotHold, {}, ProgramText::tr("Tracing its system calls requires Linux.")};
 #endif
+}
+
+QString errorMessagesOf(const ProgramEnd &end)
+{
+    QStringList messages;
+    for (const TraceEntry &entry : end.trace) {
+        if (entry.kind == TraceEntry::Kind::CaughtError)
+            messages << entry.text;
+    }
+    return (messages << QString::fromUtf8(end.errorOutput)).join(u'\n');
+}
+
+/// Tells the sandbox's effects apart from the program's.
+void interpretEnd(ProgramEnd &end, const ProgramSandbox &sandbox)
+{
+    constexpr int kSigsys = 31;
+    if (end.reason == ProgramEnd::Reason::Signal && end.code == kSigsys && sandbox.isConfined())
+        end.reason = ProgramEnd::Reason::WrongArchitecture;
+    if (end.errorOutput.startsWith("Picked up JAVA_TOOL_OPTIONS:"))
+        end.errorOutput.remove(0, end.errorOutput.indexOf('\n') + 1);
+    if (!end.refusal)
+        end.refusal = refusalReportedIn(sandbox, errorMessagesOf(end));
+    if (end.lastLine && !sandbox.mayRead(end.lastLine->file))
+        end.lastLine.reset();
+}
+
+} // namespace
+
+Error diskErrorIn(const TracedCommand &command, bool isFull, const QString &cause)
+{
+    return isFull || isDiskNearlyFull(command.folder) ? Error{ErrorCode::DiskFull, command.folder, cause}
+                                                      : ioError(command.folder, cause);
+}
+
+Result<ProgramEnd> runTraced(TracedCommand command)
+{
+    command.sandbox.writable << command.folder;
+    auto end = runUnderTracer(command);
+    if (!end)
+        return end;
+    if (const auto restored = command.sandbox.createFolders(); !restored)
+        return restored.error();
+    interpretEnd(*end, command.sandbox);
+    return end;
 }
 
 bool ProgramEnd::mayBeHostsFault() const

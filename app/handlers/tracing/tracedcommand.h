@@ -1,5 +1,6 @@
 #pragma once
 
+#include "handlers/sandbox/accessrefusal.h"
 #include "handlers/tracing/folderstate.h"
 #include "handlers/tracing/servicecall.h"
 #include "handlers/tracing/sourceline.h"
@@ -88,7 +89,7 @@ struct TracedCommand
     QStringList runnerRequest = {}; ///< For the Python runner: the epoch, the mode, the script or module, and its arguments.
     int failingStatement = -1;      ///< For the Python runner: this one of ProgramEnd::writeStatements fails.
     QString folder;                 ///< The watched folder, as a canonical path.
-    QString workingDirectory = {};  ///< Empty for that of this process.
+    ProgramSandbox sandbox = {};    ///< The watched folder is writable too.
     QStringList environment = {};   ///< "NAME=VALUE" overrides.
     ShiftedClock *clock = nullptr;  ///< Without one, the program sees the real time.
     bool checksClock = false;       ///< Find out ProgramEnd::readsShiftedClock, which is slow under seccomp.
@@ -156,12 +157,14 @@ struct ProgramEnd
         Stopped,           ///< Through the stop token.
     };
     Reason reason = Reason::Exited;
-    int code = 0;                ///< The exit code, the signal number, or the timeout in seconds.
-    QByteArray output = {};      ///< Standard output.
-    QByteArray errorOutput = {}; ///< Standard error.
-    bool listens = false;        ///< It called listen(2), as a server does.
-    QStringList otherFiles = {}; ///< Files outside the folder that it changed and that still exist.
-    QStringList logs = {};       ///< Like otherFiles, but opened for appending.
+    int code = 0;                              ///< The exit code, the signal number, or the timeout in seconds.
+    QByteArray output = {};                    ///< Standard output.
+    QByteArray errorOutput = {};               ///< Standard error.
+    bool listens = false;                      ///< It called listen(2), as a server does.
+    QStringList otherFiles = {};               ///< Files outside the folder that it changed and that still exist.
+    QStringList logs = {};                     ///< Like otherFiles, but opened for appending.
+    std::optional<AccessRefusal> refusal = {}; ///< The first one.
+    bool lacksBytecode = false;                ///< As in RefusalLog.
     bool readsShiftedClock = false;
     QList<TraceEntry> trace = {};
 
@@ -178,6 +181,6 @@ struct ProgramEnd
 /// Runs a program, then kills any processes it left behind. Fails with ErrorCode::CannotHold if this tracer cannot follow the
 /// program on this system; the error's detail is then a sentence that says why. A disk error that was not injected is returned as
 /// an error too, because the program's reaction to it says nothing about the planned faults. Blocks; callable from any thread.
-Result<ProgramEnd> runTraced(const TracedCommand &command);
+Result<ProgramEnd> runTraced(TracedCommand command);
 
 } // namespace retrylab

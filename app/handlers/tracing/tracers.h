@@ -9,8 +9,6 @@ Result<ProgramEnd> runUnderPythonRunner(const TracedCommand &command);
 /// Uses seccomp user notification (seccomp_unotify(2)). Built only on Linux.
 Result<ProgramEnd> runUnderSeccomp(const TracedCommand &command);
 
-/// Whether changes to this file outside the watched folder say nothing about the program's state.
-bool isSystemFileOrCache(const QString &path, const TracedCommand &command);
 /// The error for a real disk error in the program. `cause` is the system's message.
 Error diskErrorIn(const TracedCommand &command, bool isFull, const QString &cause);
 

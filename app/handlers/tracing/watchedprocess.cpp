@@ -1,76 +1,20 @@
 #include "handlers/tracing/watchedprocess.h"
 
+#include "handlers/sandbox/sandboxlaunch.h"
 #include "handlers/tracing/processtree.h"
 
 #include <utility>
 
-#ifdef Q_OS_WIN
-#include <windows.h>
-#else
-#include <sys/resource.h>
-#endif
-
 namespace retrylab {
-
-namespace {
-
-void limitFileSizes()
-{
-#ifndef Q_OS_WIN
-    const rlimit noCore{0, 0}, file{4 * kMaxWrittenBytes, 4 * kMaxWrittenBytes};
-    setrlimit(RLIMIT_CORE, &noCore);
-    setrlimit(RLIMIT_FSIZE, &file);
-#endif
-}
-
-} // namespace
-
-WatchedProcess::WatchedProcess(const TracedCommand &command) : m_command(command), m_process(limitFileSizes) {}
-
-WatchedProcess::~WatchedProcess()
-{
-    killAll();
-}
 
 Result<> WatchedProcess::start()
 {
-    QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
-    for (const QString &entry : m_command.environment)
-        environment.insert(entry.section(u'=', 0, 0), entry.section(u'=', 1));
-    m_process.setProcessEnvironment(environment);
-    m_process.setWorkingDirectory(m_command.workingDirectory);
-    if (auto launched = m_process.launch(m_command.argv.constFirst(), m_command.argv.mid(1)); !launched)
+    m_process.setProcessLimit(kMaxProgramProcesses);
+    if (auto launched = launchIn(m_command.sandbox, m_process, m_command.argv, m_command.environment); !launched)
         return launched;
-    confine();
     m_runDeadline.setRemainingTime(m_command.totalMs);
     noteActivity();
     return Done{};
-}
-
-void WatchedProcess::confine()
-{
-#ifdef Q_OS_WIN
-    const HANDLE job = CreateJobObjectW(nullptr, nullptr);
-    JOBOBJECT_EXTENDED_LIMIT_INFORMATION limits = {};
-    limits.BasicLimitInformation.LimitFlags = JOB_OBJECT_LIMIT_KILL_ON_JOB_CLOSE | JOB_OBJECT_LIMIT_ACTIVE_PROCESS |
-                                              JOB_OBJECT_LIMIT_DIE_ON_UNHANDLED_EXCEPTION;
-    limits.BasicLimitInformation.ActiveProcessLimit = kMaxProgramProcesses;
-    SetInformationJobObject(job, JobObjectExtendedLimitInformation, &limits, sizeof limits);
-    if (const HANDLE process = OpenProcess(PROCESS_SET_QUOTA | PROCESS_TERMINATE, FALSE, DWORD(m_process.processId()))) {
-        AssignProcessToJobObject(job, process);
-        CloseHandle(process);
-    }
-    m_job = job;
-#endif
-}
-
-void WatchedProcess::killAll()
-{
-#ifdef Q_OS_WIN
-    if (m_job)
-        CloseHandle(std::exchange(m_job, nullptr));
-#endif
-    m_process.killAndWait();
 }
 
 bool WatchedProcess::exceedsMemoryLimit()
@@ -129,7 +73,7 @@ void WatchedProcess::finish(ProgramEnd::Reason reason, int code)
 
 ProgramEnd WatchedProcess::takeEnd()
 {
-    killAll();
+    m_process.killAndWait();
     m_end.errorOutput += m_process.readAllStandardError();
     m_end.errorOutput.truncate(kMaxOutputBytes);
     return std::move(m_end);

@@ -12,8 +12,7 @@ namespace retrylab {
 class WatchedProcess
 {
 public:
-    explicit WatchedProcess(const TracedCommand &command);
-    ~WatchedProcess();
+    explicit WatchedProcess(const TracedCommand &command) : m_command(command) {}
     Q_DISABLE_COPY_MOVE(WatchedProcess)
 
     Result<> start();
@@ -34,13 +33,10 @@ public:
 private:
     static constexpr int memoryCheckMs = 50;
 
-    void confine();
     bool exceedsMemoryLimit();
-    void killAll();
 
     const TracedCommand &m_command;
     BoundProcess m_process;
-    [[maybe_unused]] void *m_job = nullptr; ///< The handle of a job object on Windows.
     QDeadlineTimer m_idleDeadline, m_runDeadline, m_memoryCheck{memoryCheckMs};
     ProgramEnd m_end;
     bool m_isFinished = false;

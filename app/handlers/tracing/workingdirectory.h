@@ -1,15 +1,12 @@
 #pragma once
 
-#include "support/base/error.h"
-
-#include <QStringList>
+#include "handlers/sandbox/programsandbox.h"
 
 namespace retrylab {
 
-/// Creates a private working directory for a program, so that files it creates by a relative path do not reach the user's
-/// folders. What the source folders contain stays readable by the same relative paths: through symbolic links, or on Windows as
-/// copies of their small files. Databases are left out, because they would be the state of an earlier run. Returns the canonical
-/// path.
-Result<QString> createWorkingDirectory(const QString &path, const QStringList &sourceFolders);
+/// Creates a sandbox's folders, and makes the contents of the source folders readable in its working directory. Small files are
+/// copied. The rest is linked, unless the program could change the user's files through the links. Databases are left out,
+/// because they would be the state of an earlier run.
+Result<> createWorkingDirectory(const ProgramSandbox &sandbox, const QStringList &sourceFolders);
 
 } // namespace retrylab

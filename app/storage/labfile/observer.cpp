@@ -150,7 +150,7 @@ Result<TableChanges> Observer::readChanges(Carry carry)
         if (!complete)
             return complete.error();
         m_newOnly = *complete;
-        if (*complete && carry == Carry::Last) {
+        if (*complete && carry == Carry::Last && !changes.isEmpty()) {
             m_jobs.shrink(m_seen.jobs, changes.jobsDropped);
             m_records.shrink(m_seen.records, changes.recordsDropped);
             m_outbox.shrink(m_seen.outbox, changes.outboxDropped);
@@ -161,6 +161,13 @@ Result<TableChanges> Observer::readChanges(Carry carry)
     const auto now = m_file->read(m_jobs.wanted(carry), m_records.wanted(carry), m_outbox.wanted(carry));
     if (!now)
         return now.error();
+    if (pauses) {
+        const auto versionAfter = m_file->dataVersion();
+        if (!versionAfter)
+            return versionAfter.error();
+        if (*versionAfter != *version) // Rows were committed during the read, so the limit applies after all.
+            return readChanges(Carry::Last);
+    }
     changes = {};
     m_jobs.compare(m_seen.jobs, now->jobs, carry, changes.jobsAdded, changes.jobsRemoved, changes.jobsDropped);
     m_records.compare(m_seen.records, now->records, carry, changes.recordsAdded, changes.recordsRemoved, changes.recordsDropped);
@@ -168,7 +175,8 @@ Result<TableChanges> Observer::readChanges(Carry carry)
     changes.counts = now->counts;
     changes.damage = now->damage;
     changes.recounted = now->counts != m_seen.counts;
-    if (!pauses || !changes.isEmpty()) // Else nobody would hear of rows that are carried no longer.
+    const bool dropsRows = !changes.jobsDropped.isEmpty() || !changes.recordsDropped.isEmpty() || !changes.outboxDropped.isEmpty();
+    if (!changes.isEmpty() || !dropsRows) // Callers ignore an empty result, so it must not drop rows.
         m_seen = *now;
     return changes;
 }

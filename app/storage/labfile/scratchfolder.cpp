@@ -1,13 +1,16 @@
 #include "storage/labfile/scratchfolder.h"
 
 #include "support/files/fileset.h"
+#include "support/files/ownfolder.h"
 #include "support/files/writeerror.h"
+#include "support/platform/fileoperations.h"
 #include "support/platform/termination.h"
 
 #include <QDateTime>
 #include <QDir>
 #include <QFile>
 #include <QFileInfo>
+#include <QRandomGenerator>
 #include <QSet>
 
 #include <chrono>
@@ -19,6 +22,7 @@
 #include <csignal>
 #include <fcntl.h>
 #include <sys/file.h>
+#include <tuple>
 #include <unistd.h>
 #else
 #include <windows.h>
@@ -41,11 +45,25 @@ Register &folders()
     return *all;
 }
 
-/// Elsewhere first, so that a process that is still ending there creates nothing anew meanwhile.
+constexpr QStringView kRandomPart = u"XXXXXX";
+
+QString unusedPathFor(const QString &nameTemplate)
+{
+    constexpr QStringView characters = u"abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ";
+    QString path = nameTemplate;
+    do {
+        for (qsizetype i = path.size() - kRandomPart.size(); i < path.size(); ++i)
+            path[i] = characters[QRandomGenerator::system()->bounded(characters.size())];
+    } while (QFileInfo::exists(path));
+    return path;
+}
+
+/// Renames the folder first, so that a process that is still ending cannot create new files in it.
 void removeWhole(const QString &path)
 {
+    std::ignore = markOwnFolder(path); // An unconfined program can delete the marker.
     const QString gone = path + QStringLiteral("-gone");
-    QDir(QDir().rename(path, gone) ? gone : path).removeRecursively();
+    removeOwnFolder(QDir().rename(path, gone) ? gone : path);
 }
 
 #ifdef Q_OS_UNIX
@@ -103,7 +121,7 @@ void removeWhatWasLeft()
         if (!belongsToUser(info) || info.lastModified() > lately)
             continue;
         if (const int folder = lockFolder(info.filePath()); folder >= 0) {
-            QDir(info.filePath()).removeRecursively();
+            removeOwnFolder(info.filePath());
             unlockFolder(folder);
         }
     }
@@ -122,30 +140,35 @@ void removeAllBeforeExit()
 } // namespace
 
 ScratchFolder::ScratchFolder(const QString &nameTemplate)
-    : m_template(nameTemplate.isEmpty() ? QDir(QDir::tempPath()).filePath(QStringLiteral("retrylab-work-XXXXXX")) : nameTemplate)
 {
+    const QString pattern = nameTemplate.isEmpty() ? QDir::temp().filePath(QStringLiteral("retrylab-work-XXXXXX")) : nameTemplate;
+    Q_ASSERT(pattern.endsWith(kRandomPart));
     const std::lock_guard lock(folders().mutex);
     static std::once_flag once;
     std::call_once(once, removeWhatWasLeft);
-    m_folder = std::make_unique<QTemporaryDir>(m_template);
-    if (!isValid())
+    const QString root = unusedPathFor(pattern), path = root + QStringLiteral("/files");
+    if (const auto created = createOwnFolder(root); !created) {
+        m_error = Error{created.error().code, pattern, created.error().detail};
         return;
-    folders().paths.insert(path());
-    m_lock = lockFolder(path());
-}
-
-Error ScratchFolder::error() const
-{
-    return writeError(m_template, m_folder->errorString());
+    }
+    if (const QString cause = createDirectory(path, FolderAccess::Private); !cause.isEmpty()) {
+        m_error = writeError(pattern, cause);
+        removeOwnFolder(root);
+        return;
+    }
+    m_root = root;
+    m_path = path;
+    folders().paths.insert(root);
+    m_lock = lockFolder(root);
 }
 
 ScratchFolder::~ScratchFolder()
 {
+    if (!isValid())
+        return;
     const std::lock_guard lock(folders().mutex);
-    folders().paths.remove(path());
-    m_folder->setAutoRemove(false);
-    if (isValid())
-        removeWhole(path());
+    folders().paths.remove(m_root);
+    removeWhole(m_root);
     if (m_lock >= 0)
         unlockFolder(m_lock);
 }

@@ -2,9 +2,10 @@
 
 #include "support/base/error.h"
 
-#include <QTemporaryDir>
+#include <QDir>
+#include <QString>
 
-#include <memory>
+#include <optional>
 
 namespace retrylab {
 
@@ -13,17 +14,17 @@ namespace retrylab {
 class ScratchFolder
 {
 public:
-    /// nameTemplate as of QTemporaryDir; empty: in the system's folder for temporary files.
+    /// nameTemplate is a path that ends in XXXXXX. By default, the folder is in the system's folder for temporary files.
     explicit ScratchFolder(const QString &nameTemplate = {});
     ~ScratchFolder();
     ScratchFolder(const ScratchFolder &) = delete;
     ScratchFolder &operator=(const ScratchFolder &) = delete;
 
-    bool isValid() const { return m_folder->isValid(); }
-    QString path() const { return m_folder->path(); }
+    bool isValid() const { return !m_error; }
+    QString path() const { return m_path; }
     /// Why it is not valid.
-    Error error() const;
-    QString filePath(const QString &name) const { return m_folder->filePath(name); }
+    Error error() const { return m_error.value_or(Error()); }
+    QString filePath(const QString &name) const { return isValid() ? QDir(m_path).filePath(name) : QString(); }
 
     /// From here on SIGINT, SIGTERM and SIGHUP remove the folders that are there before they end the program. For a
     /// program whose main thread may be busy: it needs no event loop. Call it before any thread is
@@ -31,8 +32,9 @@ public:
     static void goWithSignals();
 
 private:
-    QString m_template;
-    std::unique_ptr<QTemporaryDir> m_folder;
+    QString m_root; ///< Holds the marker and m_path, so whatever writes to m_path cannot reach the marker.
+    QString m_path;
+    std::optional<Error> m_error;
     int m_lock = -1; ///< Marks the folder as in use. The system releases it however the process ends.
 };
 

@@ -53,7 +53,7 @@ Result<> checkReplaceable(const QString &path, const QByteArray &data)
     return Done{};
 }
 
-Result<> writeWhole(const QString &path, const QByteArray &data)
+Result<> writeWhole(const QString &path, const QByteArray &data, FileAccess access)
 {
     if (auto allowed = checkReplaceable(path, data); !allowed)
         return allowed;
@@ -62,6 +62,8 @@ Result<> writeWhole(const QString &path, const QByteArray &data)
     // Unbuffered, because commit() ignores a failure to flush the last bytes.
     if (!file.open(QIODevice::WriteOnly | QIODevice::Unbuffered))
         return writeError(path, file.errorString());
+    if (access == FileAccess::Private) // This fails on a file system without permissions, such as FAT.
+        file.setPermissions(QFileDevice::ReadOwner | QFileDevice::WriteOwner);
     if (const QString cause = writeAndSync(file, data); !cause.isEmpty())
         return writeError(path, cause);
     if (!file.commit())

@@ -6,10 +6,15 @@
 
 namespace retrylab {
 
+enum class FileAccess {
+    Usual,
+    Private, ///< Only this user can read the file.
+};
+
 /// Writes a file atomically and durably: writes a temporary file, syncs it, renames it over the target and syncs the directory.
 /// Blocks on the disk.
 /// Never replaces a database, and replaces a design or run file only with another of its kind (ErrorCode::BadArgument).
-Result<> writeWhole(const QString &path, const QByteArray &data);
+Result<> writeWhole(const QString &path, const QByteArray &data, FileAccess access = FileAccess::Usual);
 /// The checks that writeWhole() makes before it writes.
 Result<> checkReplaceable(const QString &path, const QByteArray &data);
 /// Calls fsync on the parent directory, without which a new directory entry may not survive a power cut.

@@ -43,21 +43,6 @@ QString resolvedTarget(const QString &path)
     return info.exists() ? info.canonicalFilePath() : info.isSymbolicLink() ? info.symLinkTarget() : info.absoluteFilePath();
 }
 
-QList<Error> refusalsOf(const FileSet &set)
-{
-    QList<Error> errors;
-    QSet<QString> targets;
-    for (const OutputFile &file : set.files) {
-        const QString target = resolvedTarget(file.path);
-        if (const auto allowed = checkReplaceable(file.path, file.data); !allowed)
-            errors << allowed.error();
-        else if (targets.contains(target))
-            errors << Error{ErrorCode::CannotCreate, file.path, FileSetText::tr("it is a link to another file of this export")};
-        targets << target;
-    }
-    return errors;
-}
-
 /// Records each change, so that it can be undone.
 class FileTransaction
 {
@@ -188,6 +173,21 @@ Result<> stageAndPublish(FileTransaction &transaction, const FileSet &set)
 }
 
 } // namespace
+
+QList<Error> refusalsOf(const FileSet &set)
+{
+    QList<Error> errors;
+    QSet<QString> targets;
+    for (const OutputFile &file : set.files) {
+        const QString target = resolvedTarget(file.path);
+        if (const auto allowed = checkReplaceable(file.path, file.data); !allowed)
+            errors << allowed.error();
+        else if (targets.contains(target))
+            errors << Error{ErrorCode::CannotCreate, file.path, FileSetText::tr("it is a link to another file of this export")};
+        targets << target;
+    }
+    return errors;
+}
 
 QList<Error> writeFiles(const FileSet &set)
 {

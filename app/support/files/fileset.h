@@ -22,6 +22,9 @@ struct FileSet
     bool createsFolders = false; ///< Otherwise a missing folder is an error.
 };
 
+/// The checks that writeFiles() makes before it writes.
+QList<Error> refusalsOf(const FileSet &set);
+
 /// Stages and syncs every file, moves the old files aside, renames the new ones into place and deletes the old ones. A failure
 /// undoes every step. Applies the rules of writeWhole(), and blocks on the disk. Returns all errors: none means success.
 ///

@@ -61,38 +61,37 @@ pid_t forkAgain()
 
 #endif
 
-BoundProcess::BoundProcess(void (*beforeExec)()) : m_beforeExec(beforeExec) {}
-
 BoundProcess::~BoundProcess()
 {
     killAndWait();
 }
 
-Result<> BoundProcess::launch(const QString &program, const QStringList &arguments)
+Result<> BoundProcess::launch(const QString &program, const QStringList &arguments, const std::function<void()> &beforeExec)
 {
-    if (auto launched = launchAsync(program, arguments); !launched)
+    if (auto launched = launchAsync(program, arguments, beforeExec); !launched)
         return launched;
     if (!waitForStarted(-1))
         return startError();
     return Done{};
 }
 
-Result<> BoundProcess::launchAsync(const QString &program, const QStringList &arguments)
+Result<> BoundProcess::launchAsync(const QString &program, const QStringList &arguments,
+                                   [[maybe_unused]] const std::function<void()> &beforeExec)
 {
 #ifdef Q_OS_LINUX
     if (pipe2(m_lifeline.data(), O_CLOEXEC) != 0)
         return startErrorFor(program, errno);
 #endif
 #ifdef Q_OS_UNIX
-    setChildProcessModifier([this] {
+    setChildProcessModifier([this, beforeExec] {
         leaveSession();
         attachGroupTo(m_lifeline);
-        if (m_beforeExec)
-            m_beforeExec();
+        if (beforeExec)
+            beforeExec();
     });
 #endif
     avoidFork(*this);
-    bindToThisProcess(*this);
+    m_job = startInOwnJob(*this, m_processLimit);
     errno = 0;
     start(program, arguments);
     [[maybe_unused]] const int number = errno;
@@ -125,6 +124,7 @@ void BoundProcess::killAndWait()
         kill();
         waitForFinished(-1);
     }
+    m_job.reset();
 }
 
 void avoidFork([[maybe_unused]] QProcess &process)

@@ -5,32 +5,37 @@
 #include <QProcess>
 
 #include <array>
+#include <functional>
+#include <memory>
 
 namespace retrylab {
 
 /// A process that works for the app. On Linux and Windows, it and its descendants are killed when the app ends, even by SIGKILL.
-/// On Unix, they also end with this object, except for those that have left the process group.
+/// They also end with this object, except on Unix for those that have left the process group.
 ///
 /// Launch it only once, never with start(), and from a thread that outlives it (PR_SET_PDEATHSIG).
 class BoundProcess : public QProcess
 {
 public:
-    /// On Unix, the child calls `beforeExec` just before execve().
-    explicit BoundProcess(void (*beforeExec)() = nullptr);
+    BoundProcess() = default;
     ~BoundProcess() override;
     Q_DISABLE_COPY_MOVE(BoundProcess)
 
-    /// Blocks until the program runs. Fails with ErrorCode::CannotStart.
-    Result<> launch(const QString &program, const QStringList &arguments);
+    /// The number of processes that may run at once. Only Windows enforces it.
+    void setProcessLimit(int limit) { m_processLimit = limit; }
+    /// Blocks until the program runs. Fails with ErrorCode::CannotStart. On Unix, the child calls `beforeExec` just before
+    /// execve().
+    Result<> launch(const QString &program, const QStringList &arguments, const std::function<void()> &beforeExec = {});
     /// If it succeeds, the start can still fail, which errorOccurred() reports.
-    Result<> launchAsync(const QString &program, const QStringList &arguments);
+    Result<> launchAsync(const QString &program, const QStringList &arguments, const std::function<void()> &beforeExec = {});
     /// The error after QProcess::FailedToStart.
     Error startError() const;
     /// Kills the process and what it has left running, and waits for the process.
     void killAndWait();
 
 private:
-    [[maybe_unused]] void (*m_beforeExec)();
+    int m_processLimit = 0;
+    std::shared_ptr<void> m_job; ///< The handle of a job object on Windows.
     /// On Linux, a pipe whose closing kills the process group, as closing a job object does on Windows.
     [[maybe_unused]] std::array<int, 2> m_lifeline{-1, -1};
 };

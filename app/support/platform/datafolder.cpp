@@ -1,10 +1,16 @@
 #include "support/platform/datafolder.h"
 
+#include "support/platform/fileoperations.h"
+
 #include <QCoreApplication>
 #include <QDir>
+#include <QFileInfo>
 #include <QSettings>
 #include <QStandardPaths>
 #include <QTemporaryFile>
+
+#include <mutex>
+#include <utility>
 
 namespace retrylab {
 
@@ -28,12 +34,30 @@ QString portableFolder()
     return portable;
 }
 
+QString dataFolderPath()
+{
+    const QString portable = portableFolder();
+    return portable.isEmpty() ? QStandardPaths::writableLocation(QStandardPaths::AppLocalDataLocation) : portable;
+}
+
+/// A failure is reported by the first write to the folder.
+void createPrivateFolder(const QString &path)
+{
+    if (!path.isEmpty() && QDir().mkpath(path))
+        makePrivate(path);
+}
+
 } // namespace
 
 QString dataFolder()
 {
-    const QString portable = portableFolder();
-    return portable.isEmpty() ? QStandardPaths::writableLocation(QStandardPaths::AppLocalDataLocation) : portable;
+    static std::mutex mutex;
+    static QString prepared;
+    QString path = dataFolderPath();
+    const std::lock_guard lock(mutex);
+    if (std::exchange(prepared, path) != path)
+        createPrivateFolder(path);
+    return path;
 }
 
 QString cacheFolder()
@@ -45,13 +69,18 @@ QString cacheFolder()
 
 QStringList recoveryRoots()
 {
-    QStringList roots{dataFolder()};
+    QStringList roots{dataFolderPath()};
     if (portableFolder().isEmpty()) // Portable mode leaves nothing on the computer.
         roots << QStandardPaths::writableLocation(QStandardPaths::AppConfigLocation);
     roots.removeDuplicates();
     for (QString &root : roots)
         root = QDir(root).filePath(QStringLiteral("recovery"));
     return roots;
+}
+
+QStringList appFolders()
+{
+    return QStringList{dataFolderPath(), cacheFolder()} + recoveryRoots();
 }
 
 void keepSettingsWithData()
@@ -61,6 +90,22 @@ void keepSettingsWithData()
         return;
     QSettings::setDefaultFormat(QSettings::IniFormat);
     QSettings::setPath(QSettings::IniFormat, QSettings::UserScope, portable);
+}
+
+void makeUserFoldersPrivate()
+{
+    dataFolder();
+#ifdef Q_OS_UNIX // The folder of the settings also holds the second recovery root.
+    if (portableFolder().isEmpty())
+        createPrivateFolder(QStandardPaths::writableLocation(QStandardPaths::GenericConfigLocation) +
+                            QStringLiteral("/retrylab"));
+#endif
+}
+
+void ignoreMissingTemporaryFolder()
+{
+    if (!QFileInfo(qEnvironmentVariable("TMPDIR")).isDir())
+        qunsetenv("TMPDIR");
 }
 
 } // namespace retrylab

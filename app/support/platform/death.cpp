@@ -6,8 +6,7 @@
 #include <QProcess>
 
 #include <cstdio>
-#include <cstdlib>
-#include <memory>
+#include <vector>
 #include <windows.h>
 #endif
 
@@ -44,36 +43,62 @@ QString deathText(int number)
 
 namespace {
 
-/// Process attributes that start a child in a job object, which kills it when this process exits.
-LPPROC_THREAD_ATTRIBUTE_LIST killOnExitAttributes()
+/// Closing its last handle kills its processes. The system does so when this process exits.
+HANDLE createKillingJob(int processLimit)
 {
-    // Never closed explicitly: the system closes this last handle when the process exits, which terminates the job.
-    static HANDLE job = CreateJobObjectW(nullptr, nullptr);
+    const HANDLE job = CreateJobObjectW(nullptr, nullptr);
     JOBOBJECT_EXTENDED_LIMIT_INFORMATION limits = {};
     limits.BasicLimitInformation.LimitFlags = JOB_OBJECT_LIMIT_KILL_ON_JOB_CLOSE;
+    if (processLimit > 0) {
+        limits.BasicLimitInformation.LimitFlags |= JOB_OBJECT_LIMIT_ACTIVE_PROCESS | JOB_OBJECT_LIMIT_DIE_ON_UNHANDLED_EXCEPTION;
+        limits.BasicLimitInformation.ActiveProcessLimit = DWORD(processLimit);
+    }
     SetInformationJobObject(job, JobObjectExtendedLimitInformation, &limits, sizeof limits);
+    return job;
+}
+
+/// Joins the job at creation. If it were assigned afterwards, the child could start processes outside it, or be left an orphan.
+void startInJob(QProcess &process, HANDLE job)
+{
+    struct Startup
+    {
+        HANDLE job = nullptr;
+        std::vector<char> attributes;
+        STARTUPINFOEXW info = {};
+    };
+    const auto startup = std::make_shared<Startup>();
+    startup->job = job;
     SIZE_T size = 0;
     InitializeProcThreadAttributeList(nullptr, 1, 0, &size);
-    const auto attributes = static_cast<LPPROC_THREAD_ATTRIBUTE_LIST>(std::malloc(size));
+    startup->attributes.resize(size);
+    const auto attributes = reinterpret_cast<LPPROC_THREAD_ATTRIBUTE_LIST>(startup->attributes.data());
     InitializeProcThreadAttributeList(attributes, 1, 0, &size);
-    UpdateProcThreadAttribute(attributes, 0, PROC_THREAD_ATTRIBUTE_JOB_LIST, &job, sizeof job, nullptr, nullptr);
-    return attributes;
+    UpdateProcThreadAttribute(attributes, 0, PROC_THREAD_ATTRIBUTE_JOB_LIST, &startup->job, sizeof job, nullptr, nullptr);
+    startup->info.lpAttributeList = attributes;
+    process.setCreateProcessArgumentsModifier([startup](QProcess::CreateProcessArguments *arguments) {
+        startup->info.StartupInfo = *arguments->startupInfo;
+        startup->info.StartupInfo.cb = sizeof startup->info;
+        arguments->startupInfo = &startup->info.StartupInfo;
+        arguments->flags |= EXTENDED_STARTUPINFO_PRESENT;
+    });
 }
 
 } // namespace
 
 void bindToThisProcess(QProcess &process)
 {
-    // Join the job at creation. If it were assigned afterwards, a parent killed in between would leave an orphan.
-    const auto info = std::make_shared<STARTUPINFOEXW>();
-    process.setCreateProcessArgumentsModifier([info](QProcess::CreateProcessArguments *arguments) {
-        static const LPPROC_THREAD_ATTRIBUTE_LIST attributes = killOnExitAttributes();
-        info->StartupInfo = *arguments->startupInfo;
-        info->StartupInfo.cb = sizeof *info;
-        info->lpAttributeList = attributes;
-        arguments->startupInfo = &info->StartupInfo;
-        arguments->flags |= EXTENDED_STARTUPINFO_PRESENT;
+    static const HANDLE job = createKillingJob(0);
+    startInJob(process, job);
+}
+
+std::shared_ptr<void> startInOwnJob(QProcess &process, int processLimit)
+{
+    std::shared_ptr<void> job(createKillingJob(processLimit), [](HANDLE handle) {
+        TerminateJobObject(handle, kQtKillExitCode);
+        CloseHandle(handle);
     });
+    startInJob(process, job.get());
+    return job;
 }
 
 int leaveWith(int exitCode)
@@ -86,6 +111,11 @@ int leaveWith(int exitCode)
 #else
 
 void bindToThisProcess(QProcess &) {}
+
+std::shared_ptr<void> startInOwnJob(QProcess &, int)
+{
+    return nullptr;
+}
 
 int leaveWith(int exitCode)
 {

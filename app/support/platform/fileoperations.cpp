@@ -26,11 +26,13 @@ QString renameFile(const QString &from, const QString &to)
     return MoveFileExW(source.c_str(), target.c_str(), MOVEFILE_REPLACE_EXISTING) ? QString() : qt_error_string();
 }
 
-QString createDirectory(const QString &path)
+QString createDirectory(const QString &path, FolderAccess)
 {
     const std::wstring name = nativePath(path).toStdWString();
     return CreateDirectoryW(name.c_str(), nullptr) ? QString() : qt_error_string();
 }
+
+void makePrivate(const QString &) {}
 
 #else
 
@@ -40,10 +42,19 @@ QString renameFile(const QString &from, const QString &to)
     return std::rename(source.constData(), target.constData()) == 0 ? QString() : qt_error_string();
 }
 
-QString createDirectory(const QString &path)
+QString createDirectory(const QString &path, FolderAccess access)
 {
     const QByteArray name = QFile::encodeName(path);
-    return mkdir(name.constData(), 0777) == 0 ? QString() : qt_error_string();
+    const mode_t mode = access == FolderAccess::Private ? S_IRWXU : 0777;
+    return mkdir(name.constData(), mode) == 0 ? QString() : qt_error_string();
+}
+
+void makePrivate(const QString &folder)
+{
+    const QByteArray name = QFile::encodeName(folder);
+    struct stat status = {};
+    if (stat(name.constData(), &status) == 0 && (status.st_mode & (S_IRWXG | S_IRWXO)) != 0)
+        chmod(name.constData(), status.st_mode & S_IRWXU); // Some file systems have no permissions.
 }
 
 #endif

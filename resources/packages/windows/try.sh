@@ -36,10 +36,12 @@ start_windows
 try_experiment
 try_exit_codes
 temporary=$(wine winepath -u "$(wine cmd /c 'echo %TMP%' | tr -d '\r')")
-mkdir "$temporary/retrylab-work-old"
-touch -d '1 hour ago' "$temporary/retrylab-work-old"
+mkdir "$temporary/retrylab-work-old" "$temporary/retrylab-work-week3"
+: >"$temporary/retrylab-work-old/.retrylab-owned"
+touch -d '1 hour ago' "$temporary/retrylab-work-old" "$temporary/retrylab-work-week3"
 ends_with 0 run kill-points
 [ ! -e "$temporary/retrylab-work-old" ] || fail "an abandoned work folder was not removed"
+[ -d "$temporary/retrylab-work-week3" ] || fail "a folder without the marker was removed"
 script -qc "wine '$unpacked/retrylab.exe' run kill-points --lang ko" /dev/null </dev/null | grep 중복 || fail "the expected Korean output is missing in a console"
 start figure check effect-first -o "Z:$stage_path/figure.png" || fail "the figure command exited with an error"
 start window --picture "Z:$stage_path/window.png" || fail "the window exited with an error"

@@ -33,6 +33,12 @@ for solution in outbox-cursor payment-reserves client-full-jitter; do
     expect_all_passed $solution test "Z:$PWD/tests/programs/assignments/$solution.py" --assignment "${solution%%-*}"
 done
 
+say "testing that grading needs the teacher's agreement"
+expect_verdict 2 grade-refused grade "Z:$programs/client.py" -o "Z:$folder/feedback"
+[ ! -e "$folder/feedback" ] || fail "a refused grading wrote feedback"
+expect_verdict 0 grade-agreed grade "Z:$programs/client.py" -o "Z:$folder/feedback" --unconfined
+grep -q '"graded"' "$report" || fail "the starter was not graded, see $report"
+
 say "testing the included Python in other circumstances"
 echo 'import asyncio, decimal, hashlib, json, secrets, uuid; hashlib.sha256(uuid.uuid4().bytes)' >"$programs/sibling.py"
 sed -i '1i import sibling' "$programs/handler.py" "$programs/client.py"
@@ -73,5 +79,5 @@ for sample in $RETRYLAB_WINDOWS_SAMPLES; do
     ! grep -q 'import.*fcntl' "$sample" || continue
     case $sample in */wrong-*) verdict=1 ;; *) verdict=0 ;; esac
     case $sample in *json*) payload='{"a":1}' ;; *) payload=report ;; esac
-    expect_verdict $verdict "$(basename "$sample" .py)" attack --power-cut --payload "$payload" --program "python $sample"
+    expect_verdict $verdict "$(basename "$sample" .py)" attack --payload "$payload" --program "python $sample"
 done

@@ -16,6 +16,7 @@
 #include "support/disktrouble.h"
 #include "support/i18n/language.h"
 #include "support/labtest.h"
+#include "support/landlock.h"
 #include "support/platformsheets.h"
 #include "support/programtest.h"
 #include "support/stagesolution.h"
@@ -47,7 +48,7 @@ class TestGrade : public QObject
     /// Correct, and not the supplied example.
     static QByteArray ownHandler() { return programTemplate("submit.py").replace("timeout=10", "timeout=9"); }
     bool isTemporaryFolderEmpty() const { return QDir(path("tmp")).isEmpty(); }
-    static GradingOptions defaultOptions() { return {.request = Experiment().request}; }
+    static GradingOptions defaultOptions() { return {.request = Experiment().request, .isUnconfined = !hasLandlock()}; }
 
     /// Grades the first student in this process, where a HistorySample applies.
     GradeRecord firstRecordOf(const ZipMembers &members, bool isStrict = false) const
@@ -63,7 +64,9 @@ class TestGrade : public QObject
     QJsonObject firstRowOf(const ZipMembers &members, bool isStrict) const
     {
         const GradeRecord record = firstRecordOf(members, isStrict);
-        if (!FeedbackFolder(path("class/pages")).write(record))
+        FeedbackFolder pages(path("class/pages"),
+                             {path("class"), &handlerAssignment(), readSubmissions(path("class"))->submissions});
+        if (!pages.claim() || !pages.write(record))
             qFatal("cannot write the feedback page");
         const Sheet sheet = gradeSheet({record}, handlerAssignment());
         QJsonObject row;
@@ -303,22 +306,20 @@ private Q_SLOTS:
         const auto rowUnder = [&](bool isStrict) {
             if (histories.isAbridged())
                 return firstRowOf({{"ada.html", handIn}}, isStrict);
-            const QStringList rule = isStrict ? QStringList{"--assignment", "handler"} : QStringList();
-            const Ended graded = grade({{"ada.html", handIn}}, rule + QStringList{"--format", "json"});
-            [&] { QCOMPARE(graded.err.contains("Add --strict-durability"), !isStrict); }();
-            return rowsOf(graded).first().toObject();
+            const QStringList rule = isStrict ? QStringList() : QStringList{"--lenient-durability"};
+            return rowsOf(grade({{"ada.html", handIn}}, rule + QStringList{"--format", "json"})).first().toObject();
         };
         const QJsonObject row = rowUnder(true);
         QCOMPARE(row["power_cut"].toString(), "failed");
         QCOMPARE(row["score"].toInt(), 4);
         QVERIFY(bytesOfFile(path("class/pages/Ada.html")).contains("Durability rule: strict"));
         QVERIFY2(row["note"].toString().contains("Power cut. The tests have changed"), qPrintable(row["note"].toString()));
-        const QJsonObject byDefault = rowUnder(false);
-        QCOMPARE(byDefault["score"].toInt(), 5);
-        QVERIFY(byDefault["at_risk"].toBool() && row["at_risk"].isNull());
+        const QJsonObject lenient = rowUnder(false);
+        QCOMPARE(lenient["score"].toInt(), 5);
+        QVERIFY(lenient["at_risk"].toBool() && row["at_risk"].isNull());
         QVERIFY(bytesOfFile(path("class/pages/Ada.html")).contains("5 of 5, but Power cut is at risk"));
         QVERIFY(bytesOfFile(path("class/pages/Ada.html")).contains("△ at risk"));
-        QCOMPARE(byDefault["note"].toString(),
+        QCOMPARE(lenient["note"].toString(),
                  "A power cut can undo the last commit, so the program fails the strict durability rule.");
         QVERIFY(!bytesOfFile(path("class/pages/Ada.html")).contains("disk states"));
     }
@@ -358,11 +359,13 @@ private Q_SLOTS:
         writeClassFolder(m_folder->path(), {{"sheet.csv", sheetWith(kMoodleWorksheet)}});
         const ZipMembers members{{"Ada L_7_assignsubmission_file/a.py", m_syntaxError}};
         const QString sheet = "--gradebook=" + path("sheet.csv");
-        const QList<std::pair<QStringList, QString>> rules{{{}, "lenient"},
-                                                           {{"--strict-durability"}, "strict"},
+        const QList<std::pair<QStringList, QString>> rules{{{}, "strict"},
+                                                           {{"--lenient-durability"}, "lenient"},
                                                            {{"--assignment=handler"}, "strict"},
                                                            {{sheet}, "strict"},
-                                                           {{sheet, "--lenient-durability"}, "lenient"}};
+                                                           {{sheet, "--lenient-durability"}, "lenient"},
+                                                           {{}, "lenient"}, // The class has been stored with it.
+                                                           {{"--strict-durability"}, "strict"}};
         for (const auto &[options, rule] : rules) {
             QCOMPARE(rowsOf(grade(members, options + QStringList{"--format=json"})).first()[u"durability"].toString(), rule);
             QVERIFY(bytesOfFile(path("class/pages/Ada L.html")).contains("Durability rule: " + rule.toUtf8()));
@@ -397,7 +400,7 @@ private Q_SLOTS:
         const QStringList options{"--gradebook", path("sheet.csv"), "--column", "Handler", "--format", "csv"};
         const Ended ended = grade(members, options);
         QCOMPARE(ended.code, 0);
-        QCOMPARE(bytesOfFile(path("class/pages/gradebook.csv")), sheetWith(kCanvasCopy, "0.00"));
+        QCOMPARE(bytesOfFile(path("class/pages/gradebook.csv")), copyWith(kCanvasCopy, "0.00"));
         for (const char *line : {"review them: K, Ben (8)", "not in the download: 김, 하늘 (9)", "not in the sheet: eve (55)"})
             QVERIFY2(ended.err.contains(line), qPrintable(ended.err));
         const QByteArray page = bytesOfFile(path("class/pages/ada.html"));
@@ -409,7 +412,7 @@ private Q_SLOTS:
         QVERIFY(store.readResult(ben).value_or(GradeStore::TestResult()).record.note.contains("SyntaxError")); // For the window.
         QVERIFY(store.changeReview(ben, {{}, {2.5, "=close"}}));
         QVERIFY(grade(members, options).out.contains(",graded,8,,strict,0,'=close"));
-        QCOMPARE(bytesOfFile(path("class/pages/gradebook.csv")), sheetWith(kCanvasCopy, "0.00", "15.00"));
+        QCOMPARE(bytesOfFile(path("class/pages/gradebook.csv")), copyWith(kCanvasCopy, "0.00", "15.00"));
     }
 
     void groupsGetTheirOwnScores()
@@ -425,7 +428,7 @@ private Q_SLOTS:
         QVERIFY(store.changeReview(readSubmissions(path("class"))->submissions[1], {{}, {4}}));
         const Ended ended = grade(members, {"--gradebook", path("sheet.csv")});
         QCOMPARE(ended.code, 0);
-        QCOMPARE(bytesOfFile(path("class/pages/gradebook.csv")), sheetWith(sheet, "16.00", "0.00"));
+        QCOMPARE(bytesOfFile(path("class/pages/gradebook.csv")), sheetWith(sheet, "16.00", "0.000001"));
         QVERIFY2(ended.err.contains(uploadSteps(LearningPlatform::Moodle).join("\n  ")), qPrintable(ended.err));
     }
 
@@ -442,9 +445,9 @@ private Q_SLOTS:
         const QString program = QString("import shutil\nshutil.copytree('%1', '%2', dirs_exist_ok=True)\n")
                                     .arg(path("later"), grades);
         const Ended ended = grade({{"ben_8_2_hw.py", program.toUtf8()}},
-                                  {"--gradebook", path("sheet.csv"), "--column", "502", "--format", "json"});
+                                  {"--gradebook", path("sheet.csv"), "--column", "502", "--format", "json", "--unconfined"});
         QCOMPARE(rowsOf(ended)[0][u"comment"].toString(), "Later");
-        QCOMPARE(bytesOfFile(path("class/pages/gradebook.csv")), sheetWith(kCanvasCopy, "24.00"));
+        QCOMPARE(bytesOfFile(path("class/pages/gradebook.csv")), copyWith(kCanvasCopy, "24.00"));
         QVERIFY(bytesOfFile(path("class/pages/ada.html")).contains("Later"));
         QCOMPARE(QDir(path("class/pages")).entryList(QDir::Files), (QStringList{"ada.html", "ben.html", "gradebook.csv"}));
     }
@@ -531,40 +534,6 @@ private Q_SLOTS:
         QVERIFY(bytesOfFile(path("pages/Ada.html")).contains("SyntaxError"));
     }
 
-    void thePageOfAPossibleNamesakeIsKept()
-    {
-        const auto write = [this](const QString &id, const QByteArray &code, const QString &comment) {
-            QVERIFY(FeedbackFolder(path("out"))
-                        .write({.student = "Kim" + id, .id = id, .mainFile = "a.py", .code = code, .edit = {{}, comment}}));
-        };
-        for (const char *id : {"", "7"}) {
-            write(id, "first", "draft");
-            write(id, "first", "final");
-            write(id, "second", {});
-        }
-        QCOMPARE(QDir(path("out")).entryList(QDir::Files, QDir::Name).join(' '), "Kim-earlier-1.html Kim.html Kim7.html");
-        QVERIFY(bytesOfFile(path("out/Kim-earlier-1.html")).contains("final"));
-        QVERIFY(bytesOfFile(path("out/Kim.html")).contains("second"));
-    }
-
-    void namesakesKeepOnePageEach()
-    {
-        const auto write = [this](const QList<GradeRecord> &records) {
-            FeedbackFolder pages(path("out"));
-            for (const GradeRecord &record : records)
-                QVERIFY(pages.write(record));
-        };
-        write({{"Kim", "1"}, {"Lee (3)", "3"}, {"Lee (4)", "4"}});
-        write({{"Kim", "2"}});
-        write({{"Lee", "4"}});
-        write({{"Kim (1)", "1"}, {"Kim (2)", "2"}});
-        write({{"Kim", "2"}});
-        QStringList pages;
-        for (const QString &name : QDir(path("out")).entryList(QDir::Files, QDir::Name))
-            pages << name + ':' + studentIdIn(bytesOfFile(path("out/" + name)));
-        QCOMPARE(pages.join(' '), "Kim (2).html:2 Kim.html:1 Lee (3).html:3 Lee (4).html:4");
-    }
-
     void aCommandRunsAFileWithoutAnExtension()
     {
         const Ended ended = grade({{"ada", "echo from the shell >&2; exit 4"}}, {"--command", "sh {}"});
@@ -581,9 +550,9 @@ private Q_SLOTS:
         QCOMPARE(grade({{"ada.py", programTemplate("starter.py")}}).code, 0);
         const QByteArray page = bytesOfFile(path("class/pages/ada.html"));
         QVERIFY2(page.contains("  def submit(") && !page.contains("similar-keys"), page);
+        const QStringList command = agreeingToGrade({"grade", "class", "-o", "class/pages", "--format", "json"});
         for (const char *size : {"4k", "40k", "96k", "220k", "400k"}) {
-            const Ended ended = onSmallDisk(path("tmp"), size,
-                                            R"(cd "$D/.." && TMPDIR=$D "$R" grade class -o class/pages --format json)");
+            const Ended ended = onSmallDisk(path("tmp"), size, R"(cd "$D/.." && TMPDIR=$D "$R" )" + command.join(u' '));
             QCOMPARE(ended.code, 3);
             QCOMPARE(rowsOf(ended).first()[u"status"].toString(), "error");
             QCOMPARE(rowsOf(ended).first()[u"score"], 0);
@@ -608,14 +577,6 @@ private Q_SLOTS:
         QCOMPARE(zip->files[0].data, bytesOfFile(path("class/pages/Ben.html")));
         QCOMPARE(layoutOf(path("class")), "Ben: onlinetext.html; 김 a_b: *hw.py");
         QVERIFY(rows[0][u"note"].toString().contains("instead of a file"));
-
-        FeedbackFolder later(path("class/pages"));
-        QVERIFY(later.write({.student = "Ben", .moodleFolder = "Ben_8_assignsubmission_file_"}) && later.writeMoodleZip());
-        const auto updated = readClassFiles(path("class/pages/moodle-feedback.zip"),
-                                            [](const QByteArray &content) { return content; }, {});
-        QVERIFY(updated && updated->files.size() == 2);
-        QVERIFY(updated->files[0].data != zip->files[0].data);
-        QCOMPARE(updated->files[1].data, zip->files[1].data);
         QCOMPARE(layoutOf(path("class/김 a_b_7_assignsubmission_file")), "김 a_b: *hw.py");
     }
 
@@ -685,19 +646,18 @@ private Q_SLOTS:
                                    {"dan/report.txt", "Sorry."}},
                                   {"--format", "csv"});
         QCOMPARE(ended.code, 0);
-        QVERIFY2(ended.err.section('\n', 0, 0).contains("without a sandbox"), qPrintable(ended.err));
         const QStringList lines = ended.out.trimmed().remove('\r').split('\n');
         QCOMPARE(lines.size(), 5);
         QCOMPARE(
             lines[0],
             "student,replay,conflict,crash,race,power_cut,score,note,status,student_id,at_risk,durability,test_score,comment");
-        QCOMPARE(lines[1], "'=ada,passed,passed,passed,passed,passed,5,Main file: hw.py.,graded,,false,lenient,5,");
+        QCOMPARE(lines[1], "'=ada,passed,passed,passed,passed,passed,5,Main file: hw.py.,graded,,false,strict,5,");
         QVERIFY2(lines[2].startsWith("ben,failed,") && lines[2].contains("Check “replay” failed"), qPrintable(lines[2]));
         QVERIFY2(lines[3].startsWith("cho&<b>,not-run,not-run,not-run,not-run,not-run,0,") && lines[3].contains("SyntaxError") &&
                      lines[3].contains(".py:2)"),
                  qPrintable(lines[3]));
         QCOMPARE(lines[4],
-                 "dan,not-run,not-run,not-run,not-run,not-run,0,No program was found. Ignored: report.txt.,review,,,lenient,0,");
+                 "dan,not-run,not-run,not-run,not-run,not-run,0,No program was found. Ignored: report.txt.,review,,,strict,0,");
         QVERIFY(isTemporaryFolderEmpty());
 
         QCOMPARE(QDir(path("class/pages")).entryList(QDir::Files).join(' '), "=ada.html ben.html cho&_b_.html dan.html");
@@ -777,19 +737,6 @@ private Q_SLOTS:
         QVERIFY(rows[2][u"note"].toString().endsWith("Main file: only.py."));
     }
 
-    void pagesReplaceOnlyPages()
-    {
-        writeClassFolder(path("out"), {{"ada.html", "A hand-in."}});
-        for (int run = 0; run < 2; ++run) {
-            FeedbackFolder pages(path("out"));
-            for (const char *student : {"ada", "ADA", "../con", "con"})
-                QVERIFY(pages.write({.student = student}));
-        }
-        QCOMPARE(QDir(path("out")).entryList(QDir::Files, QDir::Name).join(' '),
-                 "ADA.html _.._con.html _con.html ada-2.html ada.html");
-        QCOMPARE(bytesOfFile(path("out/ada.html")), "A hand-in.");
-    }
-
     void exitCodes()
     {
         QCOMPARE(grade({}).code, 3);
@@ -806,17 +753,7 @@ private Q_SLOTS:
         retrylabRun({"lessons", "collect", path("class")});
         QCOMPARE(layoutOf(path("class")), "ada: *ada.py");
         QVERIFY(!QFile::exists(path("marker")));
-
-        const auto answer = [this](const char *text) {
-            const QString script = "import os, subprocess, sys; m, s = os.openpty(); os.write(m, sys.argv[1].encode() + b'\\n');"
-                                   "sys.exit(subprocess.call(sys.argv[2:], stdin=s, stderr=s))";
-            return runProgram("python3", {"-c", script, text, QCoreApplication::applicationDirPath() + "/retrylab", "grade",
-                                          path("class"), "-o", path("pages")})
-                .code;
-        };
-        QCOMPARE(answer(""), 3);
-        QVERIFY(!QFile::exists(path("marker")));
-        QCOMPARE(answer("y"), 0);
+        QCOMPARE(grade({}, {"--unconfined"}).code, 0);
         QVERIFY(QFile::exists(path("marker")));
     }
 
@@ -830,22 +767,23 @@ private Q_SLOTS:
     {
         QFETCH(QStringList, options);
         writeClassFolder(path("class"),
-                         {{"abe.txt", "x"}, {"ada.py", markerStatement(path("marker")) + "import signal; signal.pause()\n"}});
+                         {{"abe.txt", "x"}, {"ada.py", markerStatement("$TMPDIR/marker") + "import signal; signal.pause()\n"}});
         QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
         environment.insert("TMPDIR", path("tmp"));
         QProcess process;
         process.setProcessEnvironment(environment);
         process.setChildProcessModifier([] { std::signal(SIGINT, SIG_DFL); }); // A background job ignores it.
         process.start(QCoreApplication::applicationDirPath() + "/retrylab",
-                      QStringList{"grade", path("class"), "-o", path("pages")} + options);
-        QTRY_VERIFY(QFile::exists(path("marker")));
+                      agreeingToGrade(QStringList{"grade", path("class"), "-o", path("pages")} + options));
+        qint64 program = 0;
+        QTRY_VERIFY((program = bytesOfFileBelow(path("tmp"), "marker").toLongLong()) > 0);
         QCOMPARE(kill(pid_t(process.processId()), SIGINT), 0);
         QVERIFY(process.waitForFinished(waitLimitMs()));
         const QByteArray rows = process.readAllStandardOutput();
         QVERIFY2(rows.contains("abe") && !rows.contains("ada"), rows);
         QVERIFY(process.readAllStandardError().contains("remaining: 1"));
         QCOMPARE(QDir(path("pages")).entryList(QDir::Files), QStringList{"abe.html"});
-        QTRY_VERIFY(!processExists(bytesOfFile(path("marker")).toLongLong()));
+        QTRY_VERIFY(!processExists(program));
         QVERIFY(isTemporaryFolderEmpty());
     }
 };

@@ -7,6 +7,7 @@
 #include "support/labtest.h"
 #include "support/platformsheets.h"
 
+#include <QMap>
 #include <QRandomGenerator>
 #include <QStringEncoder>
 
@@ -48,18 +49,84 @@ class TestGradebook : public QObject
         return fillGradebook(*book, book->columns.constLast(), submissions, records);
     }
 
+    /// The grade and the comment that a platform has for each student, by ID.
+    using Entries = QMap<QString, QStringList>;
+
+    /// Follows process_import_grades(), with newer records allowed to be updated. Empty if Moodle rejects the file.
+    static Entries afterMoodleImport(Entries entries, const QByteArray &file)
+    {
+        const Gradebook sheet{*CsvTable::parse(file)};
+        const qsizetype id = sheet.columnTitled("Identifier"), grade = sheet.columnTitled("Grade"),
+                        comment = sheet.columnTitled("Feedback comments");
+        if (id < 0 || grade < 0 || sheet.columnTitled(R"(Last modified \(grade\))") < 0)
+            return {};
+        for (qsizetype row = 1; row < sheet.table.rowCount(); ++row) {
+            QStringList &entry = entries[sheet.table.cell(row, id).section(' ', 1)];
+            if (const double score = sheet.table.cell(row, grade).toDouble(); score > 0)
+                entry[0] = QString::number(QString::number(score, 'f', 5).toDouble());
+            if (comment >= 0)
+                entry[1] = sheet.table.cell(row, comment);
+        }
+        return entries;
+    }
+
+    /// Follows gradebook_importer.rb, for which an empty cell is a grade too.
+    static Entries afterCanvasImport(Entries entries, const QByteArray &file)
+    {
+        const Gradebook sheet{*CsvTable::parse(file)};
+        for (qsizetype row = 1; row < sheet.table.rowCount(); ++row) {
+            const QString id = sheet.table.cell(row, 1), cell = sheet.table.cell(row, sheet.columnTitled(R"(.* \(502\))"));
+            if (!id.isEmpty())
+                entries[id][0] = cell.isEmpty() ? cell : QString::number(cell.toDouble());
+        }
+        return entries;
+    }
+
 private Q_SLOTS:
     void init() { Language::use("en"); }
 
-    void aNewZeroGetsAWarningOnlyForMoodle()
+    /// Since the download, a colleague has graded everyone. The sheet already has the score of 8, and 9 is not scored.
+    void anUploadChangesOnlyTheNewScores()
     {
-        const QList<Student> failed{{"7", 0}, {"8", 0}, {"9", 0}};
-        const FilledGradebook moodle = fill(sheetWith(kMoodleWorksheet, "7.00", "", "0.00"), Platform::Moodle, failed);
-        QCOMPARE(moodle.zeroInMoodle.size(), 2);
-        QVERIFY(moodle.zeroInMoodle[0].endsWith("(7): 7.00 → 0.00") && moodle.zeroInMoodle[1].endsWith("(8)"));
-        QVERIFY(moodle.overwritten.isEmpty());
-        const FilledGradebook canvas = fill(sheetWith(kCanvasExport, "7.00", "", "0.00"), Platform::Canvas, failed);
-        QVERIFY(canvas.zeroInMoodle.isEmpty() && canvas.overwritten.size() == 1);
+        const Entries newer{{"7", {"11", "Newer"}}, {"8", {"12", "Newer"}}, {"9", {"13", "Newer"}}};
+        Entries expected = newer;
+        expected["7"][0] = "0";
+        const QList<Student> students{{"7", 0}, {"8", 5}, {"9", 0, Grade::Status::Review}};
+        const FilledGradebook moodle = fill(sheetWith(kMoodleWorksheet, "7.00", "20.00", "3.00"), Platform::Moodle, students);
+        QCOMPARE(afterMoodleImport(newer, moodle.file), expected);
+        const FilledGradebook canvas = fill(sheetWith(kCanvasExport, "7.00", "30.00", ""), Platform::Canvas, students);
+        QCOMPARE(afterCanvasImport(newer, canvas.file), expected);
+        for (const FilledGradebook &copy : {moodle, canvas})
+            QVERIFY(copy.filled == 1 && copy.alreadyEntered == 1 && copy.overwritten.join(' ').endsWith("(7): 7.00 → 0.00"));
+    }
+
+    void moodlesCopyHasTheTimesButNoComments_data()
+    {
+        QTest::addColumn<QByteArray>("sheet");
+        QTest::addColumn<QByteArray>("expected");
+        const auto german = [](const char *name, const QByteArray &time) {
+            QTest::newRow(name) << "ID,Bewertung,Max,Änderbar,Abgabe,Text,Geändert,Kommentar\nT7,,5,Ja," + time + ",x," + time +
+                                       ",-\n"
+                                << "ID,Bewertung,Max,Abgabe,Geändert\nT7,4.00,5," + time + ',' + time + '\n';
+        };
+        german("no time yet", "-");
+        german("German", "\"Montag, 4. Mai 2026, 09:15\"");
+        german("Finnish", "\"maanantai 4. toukokuuta 2026, 09.15\"");
+        german("Japanese", "2026年 05月 4日(月曜日) 09:15");
+        german("saved by a spreadsheet", "5/4/26 9:15 AM");
+        QTest::newRow("a comment with a time")
+            << QByteArray("ID,Bewertung,Max,Geändert,Kommentar\nT7,,5,-,Bitte um 10:30 kommen\n")
+            << QByteArray("ID,Bewertung,Max,Geändert\nT7,4.00,5,-\n");
+        QTest::newRow("several markers") << QByteArray("ID,Bewerter 1,Status,Bewertung,Max,Geändert\nT7,3.00,s,,5,-\n")
+                                         << QByteArray("ID,Status,Bewertung,Max,Geändert\nT7,s,4.00,5,-\n");
+        QTest::newRow("moved columns")
+            << QByteArray("Feedback comments,Grade,Maximum grade,Last modified (grade),Identifier\nOld,,5,-,Participant 7\n")
+            << QByteArray("Grade,Maximum grade,Last modified (grade),Identifier\n4.00,5,-,Participant 7\n");
+    }
+    void moodlesCopyHasTheTimesButNoComments()
+    {
+        QFETCH(const QByteArray, sheet);
+        QTEST(fill(sheet, Platform::Moodle, {{"7", 4}}).file, "expected");
     }
 
     void onlyPublishableScoresChange_data()
@@ -76,20 +143,20 @@ private Q_SLOTS:
         QFETCH(const Platform, platform);
         QFETCH(const QByteArrayList, scores);
         const QByteArray original = sheetWith(sheet, "1.00", "2.00", "3.00");
-        const char *const copy = platform == Platform::Canvas ? kCanvasCopy : kMoodleWorksheet;
+        const char *const copy = platform == Platform::Canvas ? kCanvasCopy : kMoodleCopy;
         const FilledGradebook first = fill(original, platform, {{"7", 4}, {"8", 0, Grade::Status::Review}, {"77", 5}, {"", 5}});
-        QCOMPARE(first.file, sheetWith(copy, scores[0], "2.00", "3.00"));
+        QCOMPARE(first.file, copyWith(copy, scores[0]));
         QCOMPARE(first.withoutRow, (QStringList{"s2 (77)", "s3"}));
         QVERIFY(first.filled == 1 && first.toReview.join(' ').endsWith("(8)") && first.withoutWork.join(' ').endsWith("(9)"));
         QVERIFY(first.overwritten.join(' ').endsWith("(7): 1.00 → " + scores[0]));
 
         const FilledGradebook second = fill(
             original, platform, {{"7", 0, Grade::Status::Error}, {"8", 0, Grade::Status::Review, 2.5}, {"9", 5}, {"9", 1}});
-        QCOMPARE(second.file, sheetWith(copy, "1.00", scores[1], "3.00"));
+        QCOMPARE(second.file, copyWith(copy, "", scores[1]));
         QVERIFY(second.notGraded.size() == 1 && second.ambiguous.size() == 1);
 
         for (const Platform other : {Platform::None, Platform::Moodle, Platform::Canvas, Platform::Blackboard}) {
-            QCOMPARE(fill(original, other, {{"7", 5}}).file == sheetWith(copy, "1.00", "2.00", "3.00"), other != platform);
+            QCOMPARE(fill(original, other, {{"7", 5}}).file == copyWith(copy), other != platform);
             QCOMPARE(bool(checkGradebookMatches(*parseGradebook(original),
                                                 {{.student = "a", .id = "7", .platform = other, .platformName = "Ada L"}})),
                      other == platform);
@@ -99,8 +166,7 @@ private Q_SLOTS:
     void excusedStudentsStayExcused()
     {
         const QByteArray original = sheetWith(kCanvasExport, "EX", "N/A");
-        QCOMPARE(fill(original, Platform::Canvas, {{"7", 5}, {"8", 5}, {"9", 0}}).file,
-                 sheetWith(kCanvasCopy, "EX", "N/A", "0.00"));
+        QCOMPARE(fill(original, Platform::Canvas, {{"7", 5}, {"8", 5}, {"9", 0}}).file, copyWith(kCanvasCopy, "", "", "0.00"));
     }
 
     void savedAgain_data()
@@ -117,10 +183,10 @@ private Q_SLOTS:
                                       << Platform::Moodle << mark + filled;
         QTest::newRow("CP949") << QByteArray("\xbd\xc4\xba\xb0\xc0\xda,\xbc\xba\xc0\xfb,Max\r\n\xb0\xa1 7,,100")
                                << Platform::Moodle << mark + "식별자,성적,Max\r\n가 7,80.00,100";
-        QTest::newRow("German")
-            << QByteArray("ID;Name;Bewertung;Bestwertung;\xc4nderbar\nTeilnehmer/in7;M\xfcller, A;;12,50;Ja\n")
-            << Platform::Moodle
-            << mark + "ID,Name,Bewertung,Bestwertung,Änderbar\nTeilnehmer/in7,\"Müller, A\",10.00,\"12,50\",Ja\n";
+        QTest::newRow("German") << QByteArray(
+                                       "ID;Name;Bewertung;Bestwertung;\xc4nderbar\nTeilnehmer/in7;M\xfcller, A;;12,50;Ja\n")
+                                << Platform::Moodle
+                                << mark + "ID,Name,Bewertung,Bestwertung\nTeilnehmer/in7,\"Müller, A\",10.00,\"12,50\"\n";
         QTest::newRow("odd maximum") << QByteArray("Identifier,Grade,Maximum grade\nParticipant 7,,0.009") << Platform::Moodle
                                      << QByteArray("Identifier,Grade,Maximum grade\nParticipant 7,0.009,0.009");
         const char *const
@@ -129,10 +195,10 @@ private Q_SLOTS:
             << "sep=;\n" + sheetWith(canvas) << Platform::Canvas << sheetWith(canvas, ";800.00");
         QTest::newRow("Moodle with added rows")
             << QByteArray("Week 3\n\nIdentifier;Grade;Maximum grade\nSection 1\nParticipant 7;;5\nParticipant 8;;\n;4;5\nMean;4;")
-            << Platform::Moodle << QByteArray("Identifier,Grade,Maximum grade\nParticipant 7,4.00,5\nParticipant 8,,\n");
+            << Platform::Moodle << QByteArray("Identifier,Grade,Maximum grade\nParticipant 7,4.00,5\n");
         QTest::newRow("German with added rows")
             << QByteArray("Woche 3,,\nID,Bewertung,Bestwertung\nT7,,5\nT8,krank,5\nT9,,5\nGruppe 1,,\n") << Platform::Moodle
-            << QByteArray("ID,Bewertung,Bestwertung\nT7,4.00,5\nT8,krank,5\nT9,,5\n");
+            << QByteArray("ID,Bewertung,Bestwertung\nT7,4.00,5\n");
         QTest::newRow("Canvas with added rows and columns")
             << QByteArray(
                    "Term 1\nStudent,ID,Note,Section,A (1)\nPoints Possible,,,,5\nAda,7,late,s,\nGuest,,,,3\nAll,mean,,,4\n")
@@ -236,8 +302,9 @@ private Q_SLOTS:
         QVERIFY2(!book && book.error().text().contains(reason), book ? "accepted" : qPrintable(book.error().text()));
     }
 
-    /// Whatever is accepted keeps each student's cells outside the column, and nothing of Canvas's other assignments.
-    void mutatedSheetsKeepTheirOtherCells()
+    /// Whatever is accepted, the copy has only the scored students, each with their own ID and name, and nothing of Canvas's
+    /// other assignments.
+    void mutatedSheetsGiveOnlyTheScoredRows()
     {
         QRandomGenerator random(1);
         int accepted = 0;
@@ -250,17 +317,22 @@ private Q_SLOTS:
             if (!book)
                 continue;
             ++accepted;
-            const auto copy = CsvTable::parse(fill(sheet, book->platform, {{"7", 1}, {"8", 2}}).file);
+            const FilledGradebook filled = fill(sheet, book->platform, {{"7", 1}, {"8", 2}});
+            const auto copy = CsvTable::parse(filled.file);
             const bool isCanvas = book->platform == Platform::Canvas;
-            QVERIFY2(copy && copy->rowCount() >= book->students.size() + 1, sheet);
-            for (const Gradebook::Student &student : book->students) {
-                const auto isRemoved = [&](qsizetype row) { return row > book->headerRow && row < student.row; };
-                const qsizetype row = student.row - book->headerRow - std::ranges::count_if(book->addedRows, isRemoved);
-                for (qsizetype column = 0; column < (isCanvas ? book->idColumn + 1 : 12); ++column)
-                    QVERIFY2(column == book->columns.constLast().index ||
-                                 copy->cell(row, column) == book->table.cell(student.row, column),
-                             sheet);
+            QVERIFY2(copy, sheet);
+            int students = 0;
+            for (qsizetype row = 1; row < copy->rowCount(); ++row) {
+                const auto isSource = [&](const Gradebook::Student &student) {
+                    return copy->cell(row, 0) == book->table.cell(student.row, 0) &&
+                           (!isCanvas || copy->cell(row, 1) == book->table.cell(student.row, 1)); // Canvas's ID is second.
+                };
+                if (const auto student = std::ranges::find_if(book->students, isSource); student != book->students.end()) {
+                    QVERIFY2(student->id == "7" || student->id == "8", sheet);
+                    ++students;
+                }
             }
+            QVERIFY2(students == filled.filled, sheet);
             for (qsizetype column = book->idColumn + 1; isCanvas && column + 1 < copy->columnCount(0); ++column)
                 QVERIFY2(!copy->cell(0, column).endsWith(')'), sheet);
         }

@@ -46,9 +46,13 @@ class TestGradebookMatch : public QObject
         const FilledGradebook filled = fillGradebook(*book, column, submissions, records);
         const auto copy = parseGradebook(filled.file);
         QStringList scores;
-        for (const Gradebook::Student &student : copy->students) {
-            const QString cell = copy->table.cell(student.row, copy->columns.constLast().index);
-            scores << (cell.isEmpty() ? "-" : QString::number(cell.toDouble()));
+        for (const Gradebook::Student &student : book->students) {
+            QString score = "-";
+            for (const Gradebook::Student &copied : copy ? copy->students : QList<Gradebook::Student>()) {
+                if (copied.id == student.id)
+                    score = QString::number(copy->table.cell(copied.row, copy->columns.constLast().index).toDouble());
+            }
+            scores << score;
         }
         return {scores.join(' '), gradebookReport(filled, *book, column, "copy").join('\n')};
     }
@@ -151,7 +155,7 @@ private Q_SLOTS:
             << "could be theirs";
         QTest::newRow("Canvas") << sheetWith(kCanvasExport) << QStringList{"lada_7_1_a.py", "teamred_8_2_a.py", "김하늘_9_3_a.py"}
                                 << "1 2 3"
-                                << "grades students individually. Check after the import: K, Ben (8): “teamred”\n";
+                                << "grades students individually. Check after the import: K, Ben (8): “teamred”";
         QTest::newRow("another student's name in Canvas")
             << sheetWith(kCanvasExport) << QStringList{"kben_7_1_a.py", "김하늘_9_3_a.py"} << "- - 2"
             << "another name: L, Ada (7): “kben”";
@@ -171,9 +175,9 @@ private Q_SLOTS:
         QTest::newRow("locked")
             << QByteArray("Identifier,Full name,Grade,Maximum Grade,Grade can be changed\nParticipant 7,Ada "
                           "L,5,100,No\nParticipant 8,Ben K,,100,Yes\n")
-            << folders({"Ada L_7", "Ben K_8"}) << "1 2"
+            << folders({"Ada L_7", "Ben K_8"}) << "- 2"
             << "lacks the column “Last modified (grade)”. Download the worksheet again, and keep all its columns.\n"
-               "Moodle will skip these scores, because the worksheet says that their grades cannot be changed: Ada L (7)";
+               "Left unchanged, because the worksheet says that their grades cannot be changed: Ada L (7)";
         QTest::newRow("one Canvas student") << sheetWith(kCanvasExport) << QStringList{"kben_8_2_homework3.py"} << "- 1 -"
                                             << "";
         const QByteArray western = worksheet("Full name,Status", {"7,H\xe9l\xe8ne R,s", "8,Mu\xf1oz K,s"});

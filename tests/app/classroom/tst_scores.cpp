@@ -7,6 +7,8 @@
 #include "support/files/atomicwrite.h"
 #include "support/i18n/language.h"
 #include "support/labtest.h"
+#include "support/landlock.h"
+#include "support/landlock.h"
 #include "support/programtest.h"
 #include "support/sample.h"
 #include "support/scoredprograms.h"
@@ -27,6 +29,7 @@ class TestScores : public QObject
         const GradingOptions options{.request = Experiment().request,
                                      .requiresStrictDurability = true,
                                      .givesPartialCredit = true,
+                                     .isUnconfined = !hasLandlock(),
                                      .assignment = &assignment};
         return recordOf(submission, gradeSubmission(submission, options), true);
     }
@@ -104,17 +107,18 @@ private Q_SLOTS:
         QVERIFY(feedbackPage(stored().record).contains("Outbox</th><td class=\"passed\">"));
     }
 
-    SLOW void theTerminalGivesPartialCreditOnlyOnRequest()
+    SLOW void theTerminalGivesPartialCreditUnlessItIsTurnedOff()
     {
         const QTemporaryDir folder;
         const QByteArray slip = solutionOf(ProgramStage::Client).replace("return \"FAILED\"", "break").toUtf8();
         writeClassFolder(folder.filePath("class"), {{"ada.py", slip}, {"ben.py", starterCode(clientAssignment()).toUtf8()}});
         const auto rowsWith = [&folder](const QStringList &options) {
-            const QStringList command{"grade", folder.filePath("class"), "--assignment=client", "--format=csv",
-                                      "-o",    folder.filePath("pages")};
+            const QStringList command{"grade", folder.filePath("class"), "--format=csv", "-o", folder.filePath("pages")};
             return QString(retrylabRun(command + options, {{"XDG_DATA_HOME", folder.filePath("data")}}).out).remove(u'\r');
         };
-        const QString partial = rowsWith({"--partial-credit"}), whole = rowsWith({});
+        const QString partial = rowsWith({}); // The assignment is recognised, as in the window.
+        const QString whole = rowsWith({"--assignment=client", "--no-partial-credit"});
+        QCOMPARE(rowsWith({"--partial-credit", "--no-partial-credit"}), "");
         const QString header = "student,client,score,note,status,student_id,at_risk,durability,test_score,comment,";
         QVERIFY2(partial.startsWith(header) && partial.contains("rule_key,rule_rejection,rule_deadline,rule_backoff"),
                  qPrintable(partial));

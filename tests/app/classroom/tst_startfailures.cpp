@@ -1,5 +1,6 @@
 #include "classroom/grading/buildstep.h"
 #include "handlers/tracing/programlaunch.h"
+#include "support/files/ownfolder.h"
 #include "support/classfolder.h"
 #include "support/ordinaryuser.h"
 #include "support/platform/startfailure.h"
@@ -117,7 +118,8 @@ private Q_SLOTS:
     {
         auto launch = ProgramLaunch::prepare({{testPython(), writeScript("mine.py", "")}});
         QVERIFY(launch);
-        const QString runner = m_folder->filePath("runner");
+        QVERIFY(createOwnFolder(m_folder->filePath("own")));
+        const QString runner = m_folder->filePath("own/runner");
         const auto variables = withVariables({{"PYTHONPATH", m_folder->path()}});
         writeScript("sitecustomize.py", "import os\n"
                                         "def full(*_): raise OSError(28, os.strerror(28))\n"

@@ -3,6 +3,7 @@
 #include "storage/labfile/scratchfolder.h"
 #include "support/classfolder.h"
 #include "support/labtest.h"
+#include "support/terminal.h"
 #include "support/tools.h"
 
 #include <QProcess>
@@ -20,6 +21,7 @@ class TestChildProcesses : public QObject
     Q_OBJECT
 
     std::optional<QTemporaryDir> m_folder;
+    QList<qint64> m_recorded;
 
     QString path(const QString &name) const { return m_folder->filePath(name); }
     void writeScript(const QString &name, const QByteArray &body) const
@@ -28,19 +30,21 @@ class TestChildProcesses : public QObject
         QVERIFY(QFile::setPermissions(path(name), QFile::ReadOwner | QFile::WriteOwner | QFile::ExeOwner));
     }
     /// Records its own ID and those of a child and an orphan. None of them ends in time by itself.
-    QByteArray hangingTree(const QByteArray &orphanPrefix = {}) const
+    static QByteArray hangingTree(const QByteArray &orphanPrefix = {})
     {
-        return "trap '' INT TERM HUP; sleep 600 & (" + orphanPrefix + " sh -c 'echo $0 $1 $$ >\"$2\"; exec sleep 600' $$ $! '" +
-               path("pids").toUtf8() + "' &); wait\n";
+        return "trap '' INT TERM HUP; sleep 600 & (" + orphanPrefix +
+               " sh -c 'echo $0 $1 $$ >\"$TMPDIR/pids\"; exec sleep 600' $$ $! &); wait\n";
     }
-    QList<qint64> recordedIds() const
+    /// Remembers them, because the app deletes a program's temporary folder.
+    QList<qint64> recordedIds(const QByteArray &text = {})
     {
-        QList<qint64> ids;
-        for (const QByteArray &word : bytesOfFile(path("pids")).simplified().split(' ')) {
-            if (!word.isEmpty())
-                ids << word.toLongLong();
-        }
-        return ids;
+        const QByteArray ids = text.isEmpty() ? bytesOfFileBelow(m_folder->path(), "pids") : text;
+        if (ids.isEmpty())
+            return m_recorded;
+        m_recorded.clear();
+        for (const QByteArray &word : ids.simplified().split(' '))
+            m_recorded << word.toLongLong();
+        return m_recorded;
     }
     /// Starts the app in its own process group, as a shell does. "@" stands for the test's folder.
     void startApp(QProcess &app, const QString &command) const
@@ -56,11 +60,15 @@ class TestChildProcesses : public QObject
         });
         QStringList arguments = command.split(u' ').replaceInStrings("@", m_folder->path());
         const QString program = QCoreApplication::applicationDirPath() + '/' + arguments.takeFirst();
-        app.start(program, arguments);
+        app.start(program, agreeingToGrade(arguments));
     }
 
 private Q_SLOTS:
-    void init() { m_folder.emplace(); }
+    void init()
+    {
+        m_folder.emplace();
+        m_recorded.clear();
+    }
     void cleanup()
     {
         for (const qint64 id : recordedIds()) {
@@ -97,7 +105,7 @@ private Q_SLOTS:
         QFETCH(QString, command);
         QFETCH(int, number);
         QFETCH(bool, toGroup);
-        writeClassFolder(path("class"), {{"ada.py", markerStatement(path("pids")) + "while True: pass\n"}});
+        writeClassFolder(path("class"), {{"ada.py", markerStatement("$TMPDIR/pids") + "while True: pass\n"}});
         if (!script.isEmpty())
             writeScript(script, hangingTree(script == "traced.sh" ? "setsid" : ""));
         QProcess app;
@@ -112,7 +120,7 @@ private Q_SLOTS:
 
     void aTracedProgramEndsWithItsSupervisor()
     {
-        writeScript("mine.sh", "echo $$ $PPID >'" + path("pids").toUtf8() + "'; while :; do :; done");
+        writeScript("mine.sh", R"(echo $$ $PPID >"$TMPDIR/pids"; while :; do :; done)");
         QProcess app;
         startApp(app, "retrylab attack --program @/mine.sh");
         QTRY_COMPARE(recordedIds().size(), 2);
@@ -128,14 +136,14 @@ private Q_SLOTS:
     void aFinishedBuildLeavesNothing()
     {
         writeClassFolder(path("class"), {{"ada.py", "print()\n"}});
-        writeScript("tree.sh", hangingTree());
-        writeScript("build.sh",
-                    QString("'%1' & until [ -s '%2' ]; do :; done; exit 1").arg(path("tree.sh"), path("pids")).toUtf8());
+        writeScript("build.sh", '(' + hangingTree() + R"sh() & until [ -s "$TMPDIR/pids" ]; do :; done
+echo "error: <$(cat "$TMPDIR/pids")>"; exit 1)sh");
         QProcess app;
-        startApp(app, "retrylab grade @/class --build @/build.sh -o @/pages");
+        startApp(app, "retrylab grade @/class --build @/build.sh -o @/pages --format=json");
         QVERIFY(app.waitForFinished(waitLimitMs()));
-        QVERIFY(app.readAllStandardOutput().contains("The build failed"));
-        QCOMPARE(recordedIds().size(), 3);
+        const QString row = app.readAllStandardOutput();
+        QVERIFY2(row.contains("The build failed"), qPrintable(row));
+        QCOMPARE(recordedIds(row.section(u'<', 1).section(u'>', 0, 0).toUtf8()).size(), 3);
         QTRY_VERIFY(std::ranges::none_of(recordedIds(), processExists));
     }
 
@@ -171,7 +179,8 @@ static const TestEntry childProcessesEntry(__FILE__, [](int argc, char *argv[]) 
     if (option == "--edit")
         openInTextEditor(argv[2]);
     else
-        std::ignore = runTraced({.tracer = TracerKind::None, .argv = {argv[2]}, .folder = {}});
+        std::ignore = runTraced(
+            {.tracer = TracerKind::None, .argv = {argv[2]}, .folder = {}, .sandbox = {.writable = {QDir::tempPath()}}});
     return QCoreApplication::exec();
 });
 

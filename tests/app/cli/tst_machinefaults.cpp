@@ -10,6 +10,7 @@
 
 #include <cerrno>
 #include <limits>
+#include <sys/shm.h>
 
 using namespace retrylab;
 
@@ -36,11 +37,12 @@ class TestMachineFaults : public QObject
         Machine()
         {
             QDir(m_root.path()).mkpath("disk/tmp");
-            m_file.setFileName(m_root.filePath("plan"));
-            if (!m_file.open(QIODevice::ReadWrite) || !m_file.resize(sizeof(FaultPlan)))
+            if (m_memory < 0)
                 qFatal("cannot create the fault plan");
-            m_plan = new (m_file.map(0, sizeof(FaultPlan))) FaultPlan;
+            m_plan = new (shmat(m_memory, nullptr, 0)) FaultPlan;
+            shmctl(m_memory, IPC_RMID, nullptr); // Linux removes it when the last process detaches.
         }
+        ~Machine() { shmdt(m_plan); }
 
         /// `$D` in an argument is a folder on the disk. With `first` 0, the calls are only counted.
         Ended run(QStringList arguments, const Fault &fault = kFaults[0], int first = 0)
@@ -52,7 +54,7 @@ class TestMachineFaults : public QObject
             m_plan->last = fault.lasts && first > 0 ? std::numeric_limits<int>::max() : first;
             m_plan->count = 0;
             auto environment = preloading(RETRYLAB_FAILINGCALLS);
-            environment.insert({{"RETRYLAB_FAULT_PLAN", m_file.fileName()},
+            environment.insert({{"RETRYLAB_FAULT_PLAN", QString::number(m_memory)},
                                 {"RETRYLAB_FAULT_FOLDER", disk},
                                 {"TMPDIR", disk + "/tmp"},
                                 {"XDG_CACHE_HOME", disk + "/cache"},
@@ -65,7 +67,7 @@ class TestMachineFaults : public QObject
 
     private:
         QTemporaryDir m_root;
-        QFile m_file;
+        int m_memory = shmget(IPC_PRIVATE, sizeof(FaultPlan), 0600);
         FaultPlan *m_plan = nullptr;
     };
 

@@ -455,7 +455,7 @@ console.log(db.prepare("%3").get().pairs);
         const QString printed = output(m_python, {file});
         QVERIFY2(printed.endsWith("(1, 0) then (2, 1)\n"), qPrintable(printed));
         // In Korean too, on a terminal that has no such letters.
-        QCOMPARE(retrylabRun({"code", "effect-first", "--kill", "2", "-o", file, "--lang", "ko"}).code, 0);
+        QCOMPARE(retrylabRun({"code", "effect-first", "--kill", "2", "-o", file, "--lang", "ko", "--force"}).code, 0);
         m_environment.insert("PYTHONIOENCODING", "ascii");
         QVERIFY(output(m_python, {file}).endsWith("(1, 0) then (2, 1)\n"));
         m_environment.remove("PYTHONIOENCODING");

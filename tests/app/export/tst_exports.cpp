@@ -118,7 +118,7 @@ private Q_SLOTS:
 
     void worksheetIsNotWrittenWithoutItsKey()
     {
-        stored::write(out("sheet.pdf"), "old");
+        stored::write(out("sheet.pdf"), "%PDF-old");
         QVERIFY(QDir().mkdir(out("sheet-answers.pdf")));
         const FolderContents before = written();
         const Ended ended = retrylabRun({"lecture", lectureWith({"a"}), "--as", "worksheet", "-o", out("sheet.pdf")});
@@ -149,7 +149,7 @@ private Q_SLOTS:
              {"run-01.svg", "run-01.png", "run-02.svg", "run-001.svg", "run-100.svg", "run-2024.svg", "run-away.svg"})
             stored::write(out(name), "old");
         FolderContents expected = written();
-        const Ended ended = retrylabRun({"lecture", lectureWith({"a"}), "-o", m_folder->path(), "--format", "svg"});
+        const Ended ended = retrylabRun({"lecture", lectureWith({"a"}), "-o", m_folder->path(), "--format", "svg", "--force"});
         QCOMPARE(ended.code, 0);
         QVERIFY2(ended.err.endsWith("kept: run-001.svg, run-01.png, run-02.svg, run-100.svg\n"), qPrintable(ended.err));
         QVERIFY(stored::read(out("run-01.svg")).contains("<svg"));
@@ -177,7 +177,7 @@ private Q_SLOTS:
             QProcess process;
             process.setProcessEnvironment(environment);
             process.start(QCoreApplication::applicationDirPath() + "/retrylab",
-                          {"lecture", lecture, "-o", m_folder->path(), "--format", "svg"});
+                          {"lecture", lecture, "-o", m_folder->path(), "--format", "svg", "--force"});
             QVERIFY(process.waitForStarted(waitLimitMs()));
             for (const QDeadlineTimer limit(waitLimitMs());
                  !hasFileOpenIn(process, m_folder->path()) && !process.waitForFinished(1);)

@@ -1,5 +1,6 @@
 #include "export/runfile/guaranteestore.h"
 #include "guarantees/checkrunner.h"
+#include "storage/labfile/scratchfolder.h"
 #include "support/labtest.h"
 
 #include <QDirIterator>
@@ -40,7 +41,7 @@ class TestGuaranteeStore : public QObject
         QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
         environment.insert("XDG_CACHE_HOME", cache);
         if (!maySearch)
-            environment.insert("TMPDIR", cache + "/missing");
+            environment.insert("TMPDIR", "/proc");
         QProcess process;
         process.setProcessEnvironment(environment);
         process.start(QCoreApplication::applicationDirPath() + "/retrylab",
@@ -112,7 +113,7 @@ private Q_SLOTS:
 
     void onlyAFewBuildsAreKept()
     {
-        const QTemporaryDir folder;
+        const ScratchFolder folder;
         QVERIFY(QDir(folder.path()).mkdir("other"));
         for (int build = 0; build < 7; ++build)
             GuaranteeStore(ResultCache(folder.path(), QByteArray::number(build))).save(check(), {});

@@ -198,6 +198,7 @@ private Q_SLOTS:
         const QByteArray hang = "import os, signal\nmarker = __file__ + str(sqlite3.connect(sys.argv[1]).execute('SELECT * FROM "
                                 "jobs').fetchall())\n"
                                 "if not os.path.exists(marker): os.mkdir(marker); signal.pause()\n";
+        options.command.sandbox.writable << QDir(m_folder.path()).canonicalPath(); // For the markers.
         const ProgramReport report = check(edited({m_lastLine, hang + m_lastLine}), {}, options);
         QVERIFY2(report.count(Status::Passed) == 2, qPrintable(problemsOf(report)));
         QCOMPARE(QDir(m_folder.path()).entryList({"mine.py?*"}, QDir::Dirs).size(), 2);

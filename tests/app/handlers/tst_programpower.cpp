@@ -287,10 +287,7 @@ private Q_SLOTS:
     SLOW void commandLine()
     {
         const QString program = programWith("c", "PRAGMA synchronous=OFF");
-        const Ended without = retrylabRun({"attack", "--program", program, "--format", "json"});
-        QCOMPARE(without.code, 0);
-        QVERIFY(!without.out.contains("power_cut"));
-        const Ended with = retrylabRun({"attack", "--program", program, "--power-cut", "--format", "json"});
+        const Ended with = retrylabRun({"attack", "--program", program, "--format", "json"});
         QCOMPARE(with.code, 1);
         const QJsonObject lost = rowsOf(with)[0].toObject();
         QCOMPARE(lost[u"attack"], "power-cut");
@@ -300,8 +297,11 @@ private Q_SLOTS:
         QVERIFY(with.out.contains("\"power_cut\""));
         const Ended table = retrylabRun({"attack", "--program", program, "--power-cut"});
         QVERIFY2(table.out.contains("The power fails after the reply"), qPrintable(table.out));
-        const Ended strict = retrylabRun({"attack", "--program", programWith("c", {}), "--strict-durability"});
+        const Ended strict = retrylabRun({"attack", "--program", programWith("c", {})});
         QVERIFY2(strict.code == 1 && strict.out.contains("synchronous=EXTRA"), qPrintable(strict.out));
+        const Ended lenient = retrylabRun({"attack", "--program", programWith("c", {}), "--lenient-durability"});
+        QVERIFY2(lenient.code == 0 && lenient.out.contains("fails the strict durability rule"), qPrintable(lenient.out));
+        QCOMPARE(retrylabRun({"attack", "--program", program, "--strict-durability", "--lenient-durability"}).code, 2);
     }
 };
 

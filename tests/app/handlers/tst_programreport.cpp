@@ -46,7 +46,7 @@ class TestProgramReport : public QObject
                 continue;
             if (xml.name() == u"testcase")
                 cases[name = xml.attributes().value("name").toString()] = "passed";
-            else
+            else if (!name.isEmpty()) // The suite's properties come first.
                 cases[name] = xml.name().toString() + u' ' + xml.attributes().value("message").toString();
         }
         return xml.hasError() ? QMap<QString, QString>() : cases;
@@ -100,7 +100,7 @@ private Q_SLOTS:
     {
         SKIP_WITHOUT_STATIC_SQLITE();
         const QString command = edited(kTestPrograms + "lease.c", "60", "60", {"-static"});
-        const Ended ended = retrylabRun({"attack", "--program", command, "--format", "json"});
+        const Ended ended = retrylabRun({"attack", "--program", command, "--lenient-durability", "--format", "json"});
         QCOMPARE(ended.code, 3);
         QCOMPARE(rowsOf(ended).size(), 0);
         QMap<QString, QString> statuses;

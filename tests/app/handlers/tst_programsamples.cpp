@@ -72,6 +72,7 @@ class TestProgramSamples : public QObject
         if (file.contains("json"))
             options.request = {"reader-1", "request-7", R"({"a":1})"};
         options.cutsPower = true;
+        options.requiresStrictDurability = file.startsWith("right-");
         return options;
     }
 

@@ -4,6 +4,7 @@ import sys
 
 path, scope, rid, payload = sys.argv[1:]
 db = sqlite3.connect(path, timeout=10, isolation_level=None)
+db.execute("PRAGMA synchronous=EXTRA")
 db.execute("BEGIN IMMEDIATE")
 if "rid" not in [c[1] for c in db.execute("PRAGMA table_info(jobs)")]:
     db.execute("ALTER TABLE jobs ADD COLUMN scope TEXT")

@@ -5,6 +5,7 @@ import time
 
 path, scope, rid, payload = sys.argv[1:]
 db = sqlite3.connect(path, timeout=10, isolation_level=None)
+db.execute("PRAGMA synchronous=EXTRA")
 db.execute("BEGIN IMMEDIATE")
 if "created" not in [c[1] for c in db.execute("PRAGMA table_info(requests)")]:
     db.execute("ALTER TABLE requests ADD COLUMN created REAL")

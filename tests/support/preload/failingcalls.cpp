@@ -10,7 +10,7 @@
 #include <cstring>
 #include <dlfcn.h>
 #include <fcntl.h>
-#include <sys/mman.h>
+#include <sys/shm.h>
 #include <sys/syscall.h>
 #include <unistd.h>
 
@@ -32,13 +32,11 @@ Function nextFunction(const char *name)
 __attribute__((constructor)) void mapPlan()
 {
     folder = std::getenv("RETRYLAB_FAULT_FOLDER");
-    const char *path = std::getenv("RETRYLAB_FAULT_PLAN");
-    const int file = path && folder ? openat(AT_FDCWD, path, O_RDWR | O_CLOEXEC) : -1;
-    if (file < 0)
+    const char *id = std::getenv("RETRYLAB_FAULT_PLAN"); // A confined program could not open a file for writing.
+    if (!id || !folder)
         return;
-    if (void *mapped = mmap(nullptr, sizeof *plan, PROT_READ | PROT_WRITE, MAP_SHARED, file, 0); mapped != MAP_FAILED)
+    if (void *mapped = shmat(int(std::strtol(id, nullptr, 10)), nullptr, 0); reinterpret_cast<long>(mapped) != -1)
         plan = static_cast<FaultPlan *>(mapped);
-    close(file);
 }
 
 bool counts(FaultPlan::Calls calls)

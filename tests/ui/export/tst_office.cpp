@@ -34,7 +34,7 @@ class TestOffice : public QObject
     }
     Ended exportTo(const QString &name) const
     {
-        return retrylabRun({"lecture", path("steps.retrylab"), "-o", path(name), "--lang", Language::current()});
+        return retrylabRun({"lecture", path("steps.retrylab"), "-o", path(name), "--lang", Language::current(), "--force"});
     }
 
     /// Fails the test if the XML is not well formed.

@@ -6,6 +6,8 @@
 #include <QTest>
 #include <QToolButton>
 
+#include <atomic>
+
 using namespace retrylab;
 
 /// A lab file that another program goes on filling, in the real window: what is read stays, and nothing grows for ever.
@@ -29,6 +31,10 @@ class TestLargeFile : public QObject, private WindowTest
     /// The same; returns when the window shows it.
     void add(int rows)
     {
+        // The run's thread must first receive the rows that the user is viewing.
+        const auto hasCaughtUp = std::make_shared<std::atomic_bool>(false);
+        m_window->session().onRun([hasCaughtUp](Run &) { *hasCaughtUp = true; });
+        QTRY_VERIFY(*hasCaughtUp);
         const qint64 before = now().counts().jobs;
         insert(rows);
         QTRY_COMPARE(now().counts().jobs, before + rows);

@@ -167,7 +167,8 @@ private Q_SLOTS:
                 sample.write(block.section(u'\n', 1).toUtf8());
             } else if (info[0] == u"sh") {
                 for (const QString &arguments : captures(block, "^retrylab (.*)$")) {
-                    const Ended ended = retrylabRun(QStringList{"--lang", language} + QProcess::splitCommand(arguments));
+                    const Ended ended = retrylabRun(QStringList{"--lang", language} +
+                                                    agreeingToGrade(QProcess::splitCommand(arguments)));
                     QVERIFY2(ended.code == 0, qPrintable(arguments + "\n" + ended.out + ended.err));
                     for (const QString &output : captures(arguments, R"( (?:-o|--save-run) (\S+))"))
                         QVERIFY2(QFileInfo(output).size() > 0, qPrintable(arguments));

@@ -78,6 +78,11 @@ private Q_SLOTS:
         QCOMPARE(nextQuestion(), QString());
         QCOMPARE(contentsOf(out()).keys(), (QStringList{"<b>sheet-answers.pdf", "<b>sheet.pdf"}));
         QVERIFY(stored::read(out("<b>sheet-answers.pdf")).startsWith("%PDF"));
+
+        QVERIFY(QFile::remove(out("<b>sheet.pdf")));
+        choose("exportWorksheet", out("<b>sheet.pdf"));
+        QCOMPARE(nextQuestion(), QString()); // The answer key would not change.
+        QVERIFY(QFile::exists(out("<b>sheet.pdf")));
     }
 
     void folderOfFigures_data()

@@ -8,6 +8,7 @@
 #include "session/savedialog.h"
 #include "support/classfolder.h"
 #include "support/platformsheets.h"
+#include "ui/pages/classroom/startgrading.h"
 #include "ui/window/clippedtext.h"
 #include "ui/window/pagestest.h"
 #include "window/files/labfiles.h"
@@ -249,6 +250,8 @@ private Q_SLOTS:
         window.show();
         const auto click = [&window](const char *name) { window.findChild<QPushButton *>(name)->click(); };
         QTRY_VERIFY(window.findChild<QPushButton *>("gradePrograms"));
+        startGradingIn(window);
+        QTRY_VERIFY(window.findChild<QLineEdit *>("gradeCommand")->isEnabled());
         inspectDialogs([&] { click("gradePrograms"); },
                        {[](QDialog &dialog) { dialog.findChild<QPushButton *>("confirmGrading")->click(); }});
         QTRY_VERIFY(!window.findChild<QMessageBox *>());

@@ -2,6 +2,7 @@
 
 #include "classroom/grading/feedbackfolder.h"
 #include "handlers/assignments/assignments.h"
+#include "handlers/sandbox/confinement.h"
 #include "pages/classroom/gradebookexport.h"
 #include "pages/classroom/gradesettingsbar.h"
 #include "pages/classroom/gradetable.h"
@@ -139,23 +140,29 @@ void ClassProgramsView::gradeClass()
 
 void ClassProgramsView::confirmGrading(const GradingSettings &settings, const QList<qsizetype> &rows)
 {
-    auto *question = new QMessageBox(QMessageBox::Warning, tr("Run the students’ programs?"), gradingWarning(),
-                                     QMessageBox::NoButton, this);
-    question->setAttribute(Qt::WA_DeleteOnClose);
-    const auto replaced = std::ranges::count_if(
-        rows, [this](qsizetype row) { return m_session.grades().rows.at(row).result.has_value(); });
-    if (replaced > 0)
-        question->setInformativeText(tr("Test results that will be replaced: %1. Their scores may change, but the scores and "
-                                        "comments that you entered are kept.")
-                                         .arg(replaced));
-    QPushButton *run = question->addButton(tr("Run and grade"), QMessageBox::AcceptRole);
-    run->setObjectName(QStringLiteral("confirmGrading"));
-    question->setDefaultButton(question->addButton(tr("Cancel"), QMessageBox::RejectRole));
-    connect(run, &QPushButton::clicked, this, [this, settings, rows] {
+    const auto start = [this, settings, rows] {
         m_progress->setValue(0);
         m_grade->setFocus();
         m_session.grade(settings, rows);
-    });
+    };
+    const auto replaced = std::ranges::count_if(
+        rows, [this](qsizetype row) { return m_session.grades().rows.at(row).result.has_value(); });
+    QStringList risks;
+    if (!canConfine())
+        risks << unconfinedGradingText() + u' ' + tr("Unless you trust them, grade in a virtual machine.");
+    if (replaced > 0)
+        risks << tr("Test results that will be replaced: %1. Their scores may change, but the scores and comments that you "
+                    "entered are kept.")
+                     .arg(replaced);
+    if (risks.isEmpty())
+        return start();
+    auto *question = new QMessageBox(QMessageBox::Warning, tr("Run the students’ programs?"), risks.join(u"\n\n"),
+                                     QMessageBox::NoButton, this);
+    question->setAttribute(Qt::WA_DeleteOnClose);
+    QPushButton *run = question->addButton(tr("Run and grade"), QMessageBox::AcceptRole);
+    run->setObjectName(QStringLiteral("confirmGrading"));
+    question->setDefaultButton(question->addButton(tr("Cancel"), QMessageBox::RejectRole));
+    connect(run, &QPushButton::clicked, this, start);
     connect(&m_session, &GradingSession::reset, question, &QDialog::reject); // The rows may now be other students.
     question->open();
 }
@@ -185,17 +192,24 @@ void ClassProgramsView::choosePageFolder()
 
 void ClassProgramsView::savePages(const QString &folder)
 {
-    const auto write = [folder, records = m_session.grades().records()]() -> Result<QString> {
-        FeedbackFolder pages(folder);
+    const ClassGrades &grades = m_session.grades();
+    const GradedClass graded{m_session.download(), grades.assignment, grades.submissions()};
+    const auto write = [folder, graded, records = grades.records()]() -> Result<QString> {
+        FeedbackFolder pages(folder, graded);
+        if (const auto checked = pages.check(false); !checked)
+            return Error{ErrorCode::BadArgument, checked.error().text() + u' ' + tr("Choose another folder."), {}};
+        if (const auto claimed = pages.claim(); !claimed)
+            return claimed.error();
         for (const GradeRecord &record : records) {
             if (const auto written = pages.write(record); !written)
                 return written.error();
         }
-        return pages.writeMoodleZip();
+        const auto zip = pages.writeMoodleZip();
+        return zip ? pages.savedText(*zip) : zip;
     };
-    BackgroundTask::run(*this, write, [this, folder](const Result<QString> &zip) {
-        m_pages = zip ? Export::Current : m_pages;
-        m_pagesMessage = zip ? savedFeedbackText(folder, *zip) : recordError(zip.error());
+    BackgroundTask::run(*this, write, [this](const Result<QString> &saved) {
+        m_pages = saved ? Export::Current : m_pages;
+        m_pagesMessage = saved ? *saved : recordError(saved.error());
         updateControls();
     });
 }
@@ -263,8 +277,8 @@ void ClassProgramsView::updateControls()
     m_fillGradebook->setEnabled(canExport && !m_areNamesHidden);
     m_grade->setEnabled(isGrading || (isIdle && !grades.rows.isEmpty()));
     m_grade->setText(isGrading                                                                ? tr("Cancel")
-                     : grades.rowsToGrade(m_settings->settings()).size() < grades.rows.size() ? tr("Continue grading…")
-                                                                                              : tr("Grade programs…"));
+                     : grades.rowsToGrade(m_settings->settings()).size() < grades.rows.size() ? tr("Continue grading")
+                                                                                              : tr("Grade programs"));
     m_progress->setVisible(isGrading);
     m_review->submission().setCanGrade(isIdle);
     m_review->setHasNext(nextToReview() >= 0);

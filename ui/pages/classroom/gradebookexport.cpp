@@ -108,7 +108,6 @@ void GradebookExport::chooseTarget(const Gradebook &book, const Gradebook::Colum
     auto *dialog = new QFileDialog(m_window, tr("Save the copy with the scores"), source.dir().filePath(name),
                                    tr("CSV files (*.csv)"));
     dialog->setAcceptMode(QFileDialog::AcceptSave);
-    dialog->setDefaultSuffix(QStringLiteral("csv"));
     connect(dialog, &QFileDialog::fileSelected, this, [this, book, column](const QString &target) {
         m_session.reloadReviews([this, book, column, target] { write(book, column, target); });
     });
@@ -120,7 +119,7 @@ void GradebookExport::write(const Gradebook &book, const Gradebook::Column &colu
     const auto work = [book, column, target, source = m_source, grades = m_session.grades()]() -> Result<QStringList> {
         const FilledGradebook filled = fillGradebook(book, column, grades.submissions(), grades.records());
         const auto checked = checkGradebookTarget(source, target);
-        if (const auto written = checked ? writeWhole(target, filled.file) : checked; !written)
+        if (const auto written = checked ? writeWhole(target, filled.file, FileAccess::Private) : checked; !written)
             return written.error();
         return gradebookReport(filled, book, column, target);
     };

@@ -1,5 +1,6 @@
 #include "pages/classroom/gradingsession.h"
 
+#include "handlers/sandbox/confinement.h"
 #include "model/experiment/experiment.h"
 
 #include <algorithm>
@@ -76,6 +77,7 @@ void GradingSession::grade(const GradingSettings &settings, const QList<qsizetyp
                                 .request = Experiment().request,
                                 .requiresStrictDurability = settings.isStrict,
                                 .givesPartialCredit = settings.givesPartialCredit,
+                                .isUnconfined = !canConfine(),
                                 .assignment = m_grades.assignment};
     m_task.restart([this, settings, chosen, submissions = m_grades.submissions(), rows](const BackgroundTask::Context &context) {
         if (const auto checked = checkGradingOptions(chosen); !checked)

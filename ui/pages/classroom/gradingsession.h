@@ -34,6 +34,7 @@ public:
     /// Reads the stored reviews, and calls `done` once grades() has them.
     void reloadReviews(const std::function<void()> &done = {});
     /// Runs the code of these rows. Other settings than before discard every result; see ClassGrades::rowsToGrade().
+    /// Unless canConfine(), the teacher must have agreed to unconfinedGradingText().
     void grade(const GradingSettings &settings, const QList<qsizetype> &rows);
     /// Null unless this object has graded the row.
     std::shared_ptr<const Grade> gradeOf(qsizetype row) const { return m_tested.value(row); }

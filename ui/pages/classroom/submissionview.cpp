@@ -35,11 +35,14 @@ QList<ClassTextList::Item> resultItems(const GradeRecord &record)
         rules << QStringLiteral("%1: %2").arg(numberedRuleTitle(*record.assignment, i), checkStatusText(record.rules[i]));
     if (!rules.isEmpty() && record.testStatus != Grade::Status::Error)
         items.append({SubmissionView::tr("Rules"), rules.join(u'\n')});
-    QList<GradeSection> sections = record.sections;
-    if (!sections.isEmpty())
-        sections << sections.takeFirst(); // The failures matter more than the summary.
-    for (const GradeSection &section : std::as_const(sections))
+    for (const GradeSection &section : record.sections.mid(1))
         items.append({section.heading, printableText(section.text)});
+    // The summary comes last, because the failures matter more. It omits what the note has said.
+    const GradeSection summary = record.sections.value(0);
+    QStringList lines = summary.text.split(u'\n');
+    lines.removeIf([&record](const QString &line) { return record.note.contains(line); });
+    if (!lines.isEmpty())
+        items.append({summary.heading, printableText(lines.join(u'\n'))});
     return items;
 }
 

@@ -21,9 +21,9 @@ struct CodingHeadlineText
     Q_DECLARE_TR_FUNCTIONS(CodingHeadline)
 };
 
-QString withAdvice(const QString &message)
+QString withAdvice(const QString &message, const ProgramReport &report)
 {
-    const QString advice = adviceForError(message);
+    const QString advice = report.refusal ? report.refusal->text() : adviceForError(message);
     return advice.isEmpty() ? message : message + QStringLiteral(". ") + advice;
 }
 
@@ -40,7 +40,7 @@ std::optional<CodingHeadline> problemHeadline(const HandlerTest &test)
                               Tone::Bad};
     if (test.exception)
         return CodingHeadline{CodingHeadlineText::tr("Line %1 has an error.").arg(test.exception->place.line),
-                              withAdvice(test.exception->message), Tone::Bad};
+                              withAdvice(test.exception->message, test.report), Tone::Bad};
     if (test.report.trouble)
         return CodingHeadline{CodingHeadlineText::tr("The program cannot be tested yet."), programErrorText(*test.report.trouble),
                               Tone::Bad};
@@ -71,6 +71,8 @@ CodingHeadline withWarnings(const CodingHeadline &passed, const ProgramReport &r
 
 QString passDetail(const ProgramReport &report, ProgramStage stage)
 {
+    if (report.refusal)
+        return report.refusal->text();
     if (!report.skipped.isEmpty())
         return skippedStatementsText(report);
     if (QString caveat = serviceCaveat(report); !caveat.isEmpty())
@@ -115,7 +117,7 @@ CodingHeadline ownProgramHeadline(const HandlerTest &test)
     if (!test.report.complete)
         return {CodingHeadlineText::tr("Some checks could not be decided."), totals, CodingHeadline::Tone::Warning};
     const QStringList detail{totals, test.report.cutsPower ? durabilityRuleText(true) : QString(),
-                             skippedStatementsText(test.report)};
+                             skippedStatementsText(test.report), test.report.refusal ? test.report.refusal->text() : QString()};
     return withWarnings({CodingHeadlineText::tr("No check failed."), detail.join(u' ').simplified(), CodingHeadline::Tone::Good},
                         test.report);
 }

@@ -2,6 +2,7 @@
 
 #include "handlers/assignments/assignments.h"
 #include "handlers/report/survivedhistory.h"
+#include "handlers/sandbox/confinement.h"
 #include "handlers/stages/stagetext.h"
 #include "handlers/tracing/pythonfinder.h"
 #include "pages/coding/chipbutton.h"
@@ -498,7 +499,7 @@ CodingHeadline CodingPage::headline() const
 
 QString CodingPage::trustWarning()
 {
-    return tr("The program runs with your permissions, so test only programs you trust.");
+    return canConfine() ? QString() : tr("The program runs with your permissions, so test only programs you trust.");
 }
 
 void CodingPage::refresh()
@@ -578,6 +579,7 @@ void CodingPage::refreshStatus()
         parts.prepend(*m_state->python ? QStringLiteral("Python ") + (*m_state->python)->version : tr("Python unavailable"));
     if (!m_state->stage && (m_state->test || m_state->error || !m_state->message.isEmpty())) // The banner no longer shows it.
         parts << trustWarning();
+    parts.removeAll(QString());
     m_status->setText(parts.join(QStringLiteral(" · ")));
 }
 

@@ -289,7 +289,10 @@ CodingHeadline tryHeadline(const InteractiveRun &run, const QString &code)
         return {TryHeadline::tr("The code has changed."),
                 TryHeadline::tr("An edit removes the kill point and kills paused processes. The tables keep their rows until you "
                                 "press Empty tables.")};
-    return TryHeadline(run).build();
+    CodingHeadline headline = TryHeadline(run).build();
+    if (const auto &refusal = run.attempts[run.active].status.end.refusal)
+        headline.detail = (refusal->text() + u' ' + headline.detail).trimmed();
+    return headline;
 }
 
 CodingHeadline raceExerciseHeadline(const InteractiveRun &run, const QString &code)

@@ -1,11 +1,12 @@
 #include "window/files/lectureexporter.h"
 
 #include "cli/options.h"
+#include "cli/replacing.h"
 #include "cli/saverun.h"
 #include "export/lecturefiles.h"
 #include "session/backgroundtask.h"
 #include "support/base/errorhistory.h"
-#include "support/files/atomicwrite.h"
+#include "support/files/fileset.h"
 #include "support/i18n/language.h"
 #include "window/files/replacequestion.h"
 
@@ -51,8 +52,9 @@ Result<> prepareExport(const LectureExporter::Job &job, const ScratchFolder &fol
     if (QFileInfo::exists(job.path) && QFileInfo(job.path) == QFileInfo(job.input))
         return badArgument(
             LectureExporter::tr("%1 is the open lecture and was not overwritten. Choose another name.").arg(job.path));
-    if (const QString problem = job.kind == u"page" ? problemOfSaveRun(job.path) : QString(); !problem.isEmpty())
-        return badArgument(problem);
+    const bool isConfirmed = true; // In the file dialog.
+    if (auto allowed = job.kind == u"page" ? checkRunsOutput(job.path, OutputKind::Lecture, isConfirmed) : Done{}; !allowed)
+        return allowed;
     if (!folder.isValid())
         return folder.error();
     return job.runs.isEmpty() ? Done{} : saveRuns(job.runs, folder.filePath(kExportInput));
@@ -94,15 +96,13 @@ PublishOutcome publishExport(const LectureExporter::Job &job, const QString &out
     if (!set)
         return set.error();
     ExistingFiles existing{{}, job.kind == u"figures" ? staleFigures(job.path, set->files) : QStringList()};
-    QList<Error> errors;
+    QList<Error> errors = refusalsOf(*set);
+    if (!errors.isEmpty()) // Then a question would be pointless.
+        return combinedError(errors);
     for (const OutputFile &file : std::as_const(set->files)) {
-        if (const auto allowed = checkReplaceable(file.path, file.data); !allowed) // Then a question would be pointless.
-            errors << allowed.error();
-        else if (file.path != job.path && QFileInfo::exists(file.path))
+        if (file.path != job.path && changesExistingFile(file))
             existing.replaced << file.path;
     }
-    if (!errors.isEmpty())
-        return combinedError(errors);
     const auto isKnown = [&consent](const QString &path) { return consent.known.contains(path); };
     if (!std::ranges::all_of(existing.replaced + existing.stale, isKnown))
         return existing;

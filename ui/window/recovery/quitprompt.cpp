@@ -3,6 +3,8 @@
 #include "pages/course/progressstore.h"
 #include "session/backgroundtask.h"
 #include "support/base/errorhistory.h"
+#include "support/files/atomicwrite.h"
+#include "support/files/ownfolder.h"
 #include "support/files/settingsfile.h"
 #include "window/recovery/opensources.h"
 
@@ -24,9 +26,14 @@ QList<Error> writeCopyToNewFolder(const UnsavedWork &work, const QString &wanted
     QString path = wanted;
     for (int number = 2; QFileInfo::exists(path); ++number)
         path = QStringLiteral("%1 (%2)").arg(wanted, QString::number(number));
+    if (const auto created = createOwnFolder(path); !created)
+        return {created.error()};
+    syncFolderOf(path);
     QList<Error> errors = writeRecoveryFolder(work, path);
-    if (!errors.isEmpty())
-        QDir(path).removeRecursively();
+    if (errors.isEmpty())
+        releaseOwnFolder(path);
+    else
+        removeOwnFolder(path);
     return errors;
 }
 

@@ -3,6 +3,7 @@
 #include "support/base/errorhistory.h"
 #include "support/files/atomicwrite.h"
 #include "support/files/filelock.h"
+#include "support/files/ownfolder.h"
 
 #include <QDir>
 #include <QFileInfo>
@@ -102,7 +103,7 @@ QList<Error> RecoveryCopy::store(const UnsavedWork &work, const QStringList &pat
 QList<Error> RecoveryCopy::storeIn(const UnsavedWork &work, const QString &path)
 {
     if (work.isEmpty()) {
-        QDir(path).removeRecursively();
+        removeOwnFolder(path);
         m_locks.remove(path);
         return {};
     }

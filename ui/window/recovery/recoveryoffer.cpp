@@ -3,6 +3,7 @@
 #include "model/design/request.h"
 #include "session/backgroundtask.h"
 #include "support/base/sorting.h"
+#include "support/files/ownfolder.h"
 #include "window/recovery/recoverycopy.h"
 
 #include <QAction>
@@ -134,7 +135,7 @@ void RecoveryOffer::ask(const Claim &claim, const QStringList &seen, bool offers
         } else {
             finish([path = claim.folder.path, removes = box->clickedButton() == discard] {
                 if (removes)
-                    QDir(path).removeRecursively();
+                    removeOwnFolder(path);
             });
         }
     };

@@ -6,6 +6,7 @@
 #include "pages/designs/designstore.h"
 #include "support/files/atomicwrite.h"
 #include "support/files/initext.h"
+#include "support/files/ownfolder.h"
 #include "support/files/settingsfile.h"
 
 #include <QDir>
@@ -152,7 +153,7 @@ void removeReadFiles(const RecoveryFolder &folder)
     for (const QString &file : folder.readFiles)
         QFile::remove(file);
     if (recoveryPartsIn(folder.path).isEmpty())
-        QDir(folder.path).removeRecursively();
+        removeOwnFolder(folder.path);
 }
 
 } // namespace retrylab

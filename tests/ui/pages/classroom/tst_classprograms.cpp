@@ -10,11 +10,15 @@
 #include "pages/coding/editor/codeeditor.h"
 #include "pages/coding/resultpane.h"
 #include "support/classfolder.h"
+#include "support/disktrouble.h"
 #include "support/i18n/language.h"
 #include "support/labtest.h"
+#include "support/landlock.h"
 #include "support/platform/datafolder.h"
 #include "support/platformsheets.h"
 #include "support/stagesolution.h"
+#include "support/terminal.h"
+#include "ui/pages/classroom/startgrading.h"
 #include "ui/window/showntrace.h"
 #include "window/mainwindow.h"
 
@@ -60,12 +64,7 @@ class TestClassPrograms : public QObject
         m_window->show();
         QTRY_VERIFY(find<QLabel>("classSummary")->text() != "Loading…");
     }
-    void startGrading() const
-    {
-        click("gradePrograms");
-        click("confirmGrading");
-        QTRY_VERIFY(!find<QMessageBox>());
-    }
+    void startGrading() const { startGradingIn(*m_window); }
     void waitForGrades() const { QTRY_VERIFY(find<QLineEdit>("gradeCommand")->isEnabled()); }
     void waitUntilSaved() const { QTRY_VERIFY(find<ClassProgramsView>()->session().saves().isIdle()); }
     void chooseFile(const QString &path) const
@@ -119,6 +118,16 @@ class TestClassPrograms : public QObject
     }
 
 private Q_SLOTS:
+    void detailsNameAnErrorOnce()
+    {
+        open({{"ada.py", "raise ValueError('unfinished')"}});
+        startGrading();
+        waitForGrades();
+        const QString details = find<QPlainTextEdit>("gradeDetails")->toPlainText();
+        QVERIFY2(details.count("The program stopped with an error") == 1, qPrintable(details));
+        QVERIFY2(details.contains("Main file: ada.py."), qPrintable(details));
+    }
+
     void resultsOfAnEarlierCheckerStayUntilTheyAreTestedAgain()
     {
         open({{"ada.py", "if"}});
@@ -133,7 +142,7 @@ private Q_SLOTS:
         QCOMPARE(score(), 5.0);
         QVERIFY(!find<QPushButton>("testEveryoneAgain")->isHidden());
         find<QPushButton>("testEveryoneAgain")->click();
-        QVERIFY(find<QMessageBox>()->informativeText().startsWith("Test results that will be replaced: 1."));
+        QVERIFY(find<QMessageBox>()->text().contains("Test results that will be replaced: 1."));
         click("confirmGrading");
         QTRY_COMPARE(score(), 0.0);
         waitForGrades();
@@ -234,32 +243,63 @@ private Q_SLOTS:
         QCOMPARE(storedReview().edit, (TeacherEdit{1, "kept"}));
     }
 
-    void nothingRunsBeforeConfirmationAndEscapeCancels()
+    void withoutLandlockNothingRunsUntilTheTeacherAgrees()
     {
+        if (hasLandlock()) {
+            QStringList arguments{"RETRYLAB_LANDLOCK_ABI=0"};
+            for (const auto &[name, value] : preloading(RETRYLAB_OLDLANDLOCK).asKeyValueRange())
+                arguments << name + u'=' + value;
+            arguments << QCoreApplication::applicationFilePath() << "tst_classprograms" << QTest::currentTestFunction();
+            const Ended ended = runProgram("env", arguments);
+            QVERIFY2(ended.code == 0, qPrintable(ended.out + ended.err));
+            return;
+        }
         const QString marker = m_folder->filePath("marker");
-        open({{"ada.py", markerStatement(marker + "-ada")},
-              {"ben.py", markerStatement(marker) + "import signal; signal.pause()\n"}});
+        open({{"ada.py", markerStatement(marker)}});
         click("gradePrograms");
         auto *question = find<QMessageBox>();
-        QVERIFY(question->text().contains("without a sandbox"));
+        QVERIFY(question->text().contains("your files"));
         QTest::keyClick(question, Qt::Key_Return); // The default is Cancel.
         QTRY_VERIFY(!find<QMessageBox>());
         QCOMPARE(status(), "Not graded yet.");
         QVERIFY(!QFile::exists(marker));
-
         startGrading();
         QTRY_VERIFY(QFile::exists(marker));
+    }
+
+    void confinedProgramsRunWithoutAQuestion()
+    {
+        SKIP_WITHOUT_LANDLOCK();
+        open({{"ada.py", markerStatement(m_folder->filePath("marker"))}});
+        click("gradePrograms");
+        QVERIFY(!find<QMessageBox>());
+        QTRY_VERIFY2(cell(0, 8).contains("refused access to"), qPrintable(cell(0, 8)));
+        QVERIFY(!QFile::exists(m_folder->filePath("marker")));
+    }
+
+    void escapeCancelsAndGradingContinues()
+    {
+        const QString marker = QFileInfo(m_folder->path()).fileName();
+        qint64 ben = 0;
+        const auto isBenRunning = [&] {
+            ben = bytesOfFileBelow(QDir::tempPath(), marker).toLongLong();
+            return ben > 0 && processExists(ben);
+        };
+        open({{"ada.py", "import os; raise SystemExit(f'error in process {os.getpid()}')"},
+              {"ben.py", markerStatement("$TMPDIR/" + marker) + "import signal; signal.pause()\n"}});
+        startGrading();
+        QTRY_VERIFY(isBenRunning());
         QTest::keyClick(m_window.get(), Qt::Key_Escape);
         waitForGrades();
         QCOMPARE(status(), "Graded: 0 of 2, to review: 1, remaining: 1");
-        QVERIFY(m_window->isVisible() && !processExists(bytesOfFile(marker).toLongLong()));
+        QVERIFY(m_window->isVisible() && !processExists(ben));
 
-        QCOMPARE(find<QPushButton>("gradePrograms")->text(), "Continue grading…");
-        QVERIFY(QFile::remove(marker) && QFile::remove(marker + "-ada"));
+        QCOMPARE(find<QPushButton>("gradePrograms")->text(), "Continue grading");
+        const QString firstRun = cell(0, 8);
+        QVERIFY2(firstRun.contains("error in process"), qPrintable(firstRun));
         startGrading();
-        QTRY_VERIFY(QFile::exists(marker));
-        QVERIFY(!QFile::exists(marker + "-ada"));
-        QCOMPARE(cell(0, 7), "review");
+        QTRY_VERIFY(isBenRunning());
+        QCOMPARE(cell(0, 7) + cell(0, 8), "review" + firstRun);
     }
 
     void reviewReachesThePagesAndTheGradebook()
@@ -299,7 +339,8 @@ private Q_SLOTS:
         QVERIFY(find<QPlainTextEdit>("gradebookReport")->toPlainText().contains("review them: 김, 하늘 (9)"));
         QVERIFY(
             find<QPlainTextEdit>("gradebookReport")->toPlainText().contains(uploadSteps(LearningPlatform::Canvas).join('\n')));
-        QCOMPARE(bytesOfFile(m_folder->filePath("filled.csv")), sheetWith(kCanvasCopy, "0.00", "15.00"));
+        QCOMPARE(bytesOfFile(m_folder->filePath("filled.csv")), copyWith(kCanvasCopy, "0.00", "15.00"));
+        QVERIFY(!(QFile::permissions(m_folder->filePath("filled.csv")) & (QFile::ReadGroup | QFile::ReadOther)));
         find<QDoubleSpinBox>("gradeScore")->setValue(1);
         QVERIFY2(status().contains("pages are out of date") && status().contains("since you filled in"), qPrintable(status()));
     }
@@ -334,7 +375,7 @@ private Q_SLOTS:
 
         open({{"ben.py", "elif"}});
         QCOMPARE(find<QPlainTextEdit>("gradeComment")->toPlainText(), "last comment 3");
-        QCOMPARE(find<QPushButton>("gradePrograms")->text(), "Continue grading…");
+        QCOMPARE(find<QPushButton>("gradePrograms")->text(), "Continue grading");
         startGrading();
         waitForGrades();
         QCOMPARE(scoresAndStatuses(), "3 reviewed;0 review");
@@ -369,7 +410,7 @@ private Q_SLOTS:
         reviewElsewhere({3, "Three"});
         chooseFile(m_folder->filePath("filled.csv"));
         QTRY_VERIFY(find<QPlainTextEdit>("gradebookReport"));
-        QCOMPARE(bytesOfFile(m_folder->filePath("filled.csv")), sheetWith(kMoodleWorksheet, "12.00"));
+        QCOMPARE(bytesOfFile(m_folder->filePath("filled.csv")), copyWith(kMoodleCopy, "12.00"));
         QCOMPARE(scoresAndStatuses(), "3 reviewed");
     }
 
@@ -512,7 +553,7 @@ private Q_SLOTS:
         chooseFile(m_folder->filePath("filled.csv"));
         QTRY_VERIFY(find<QPlainTextEdit>("gradebookReport"));
         QVERIFY(find<QPlainTextEdit>("gradebookReport")->toPlainText().startsWith("This copy may be out of date"));
-        QCOMPARE(bytesOfFile(m_folder->filePath("filled.csv")), sheetWith(kMoodleWorksheet, "12.00"));
+        QCOMPARE(bytesOfFile(m_folder->filePath("filled.csv")), copyWith(kMoodleCopy, "12.00"));
         QVERIFY(QFile::remove(grades));
         find<ClassProgramsView>()->session().saves().retry();
         QTRY_VERIFY(status().startsWith("Graded: 1 of 1"));
@@ -606,8 +647,7 @@ private Q_SLOTS:
         const QPointer<ClassWindow> results = main.findChild<ClassWindow *>();
         const auto press = [&main](const char *name) { QTest::mouseClick(main.findChild<QPushButton *>(name), Qt::LeftButton); };
         QTRY_VERIFY(main.findChild<QPushButton *>("gradePrograms"));
-        press("gradePrograms");
-        press("confirmGrading");
+        startGradingIn(main);
         QTRY_VERIFY(main.findChild<QLabel *>("gradeStatus")->text().contains("could not be saved") &&
                     !main.findChild<QMessageBox *>());
         QVERIFY(!main.close());
@@ -664,6 +704,50 @@ private Q_SLOTS:
         QCOMPARE(QStringList({cell(0, 1), cell(0, 2), cell(0, 3)}), QStringList({"✗ failed", "0", "review"}));
     }
 
+    void theTerminalGivesTheWindowsScore_data()
+    {
+        QTest::addColumn<QString>("scoring");
+        QTest::addColumn<double>("score");
+        QTest::newRow("partial credit") << "Partial credit" << 0.75;
+        QTest::newRow("all or nothing") << "All or nothing" << 0.0;
+    }
+    SLOW void theTerminalGivesTheWindowsScore()
+    {
+        QFETCH(const QString, scoring);
+        QFETCH(const double, score);
+        writeClassFolder(m_folder->path(), {{"sheet.csv", sheetWith(kMoodleWorksheet)}, {"data/retrylab/", ""}});
+        QVERIFY(QFile::link(dataFolder(), m_folder->filePath("data/retrylab/retrylab"))); // This program has another name.
+        open({{"Ada L_7_assignsubmission_file/client.py",
+               solutionOf(ProgramStage::Client).replace("return \"FAILED\"", "break").toUtf8()}});
+        find<QComboBox>("gradeScoring")->setCurrentText(scoring);
+        startGrading();
+        waitForGrades();
+        waitUntilSaved();
+        const Ended ended = retrylabRun({"grade", m_folder->filePath("class"), "--assignment=client", "--format=json", "-o",
+                                         m_folder->filePath("pages"), "--gradebook", m_folder->filePath("sheet.csv")});
+        QCOMPARE(rowsOf(ended).first()[u"score"].toDouble(-1), score);
+        QCOMPARE(ended.err.contains("saved results: --no-partial-credit\n"), score == 0);
+        open({});
+        QCOMPARE(find<QComboBox>("gradeScoring")->currentText(), scoring);
+        QCOMPARE(cell(0, 2).toDouble(), score);
+    }
+
+    void anotherClassKeepsItsFeedback()
+    {
+        const auto gradeAndSave = [this](const QByteArray &program, const char *result) {
+            open({{"ada.py", program}, {"ben.py", program}});
+            startGrading();
+            waitForGrades();
+            click("saveFeedback");
+            chooseFile(m_folder->path());
+            QTRY_VERIFY2(status().contains(result), qPrintable(status()));
+        };
+        gradeAndSave("if first", "were saved");
+        gradeAndSave("if second", "another assignment or class");
+        QVERIFY(bytesOfFile(m_folder->filePath("ada.html")).contains("if first"));
+        gradeAndSave("if first", "were saved");
+    }
+
     void commandForAnotherLanguage()
     {
         open({{"ada.sh", "echo from the shell >&2; exit 4"}});
@@ -689,10 +773,10 @@ private Q_SLOTS:
         QCOMPARE(learner->text(5), "2");
         QCOMPARE(learner->text(6), "Replay; Conflict");
         QCOMPARE(cell(0, 0), "Ada");
-        QVERIFY(!QFile::exists(marker));
+        QVERIFY(status() == "Not graded yet." && !QFile::exists(marker));
         startGrading();
         QTRY_VERIFY(cell(0, 8).contains("not confirmed: Replay, Conflict"));
-        QVERIFY(QFile::exists(marker));
+        QVERIFY(hasLandlock() ? cell(0, 8).contains("/ran~") : QFile::exists(marker));
     }
 };
 

@@ -6,9 +6,11 @@
 #include "pages/coding/editor/sourcesync.h"
 #include "pages/coding/editor/versiondialog.h"
 #include "pages/coding/resultpane.h"
+#include "support/classfolder.h"
 #include "support/files/atomicwrite.h"
 #include "support/i18n/language.h"
 #include "support/labtest.h"
+#include "support/landlock.h"
 #include "support/platform/termination.h"
 #include "support/programtest.h"
 #include "support/stagesolution.h"
@@ -136,10 +138,11 @@ class TestCodingPage : public QObject
             (widget ? widget : m_page.get())->grab().save(pictures + "/coding-" + name + ".png");
     }
 
-    QString startMarker() const { return m_folder->filePath("started"); }
+    QString startMarker() const { return QFileInfo(m_folder->path()).fileName(); }
+    bool hasEndlessProgramStarted() const { return !bytesOfFileBelow(QDir::tempPath(), startMarker()).isEmpty(); }
 
     /// Creates the start marker. A child process alone could also be the search for Python or the runner's self-test.
-    QString endlessProgram() const { return QStringLiteral("open('%1', 'w').close()\nwhile True: pass\n").arg(startMarker()); }
+    QString endlessProgram() const { return markerStatement("$TMPDIR/" + startMarker()) + "while True: pass\n"; }
 
     /// Not QTRY_VERIFY, which evaluates its condition again: a run that was starting in parallel may appear briefly.
     static bool waitForNoChildProcess()
@@ -217,7 +220,7 @@ private Q_SLOTS:
         openStage();
         editor().replaceCode(endlessProgram());
         m_page->test();
-        QTRY_VERIFY(QFile::exists(startMarker()));
+        QTRY_VERIFY(hasEndlessProgramStarted());
         editor().replaceCode("edited");
         QCOMPARE(title(), "The test was cancelled.");
         testCode("print('debugging')\n" + codeAfterHints(1));
@@ -396,6 +399,18 @@ private Q_SLOTS:
         QTRY_VERIFY(stored().contains("요청") && task().contains("힌트"));
         keepPicture("korean");
         QVERIFY(m_page->minimumSizeHint().width() <= 1024);
+    }
+
+    void aRefusedAccessIsTheProgramsError()
+    {
+        SKIP_WITHOUT_LANDLOCK();
+        const QString thesis = m_folder->filePath("thesis");
+        writeClassFolder(m_folder->path(), {{"thesis", "mine"}});
+        openStage();
+        testCode("import os\nos.remove('" + thesis + "')\n" + editor().code());
+        QCOMPARE(title(), "Line 2 has an error.");
+        QVERIFY2(detail().contains("refused access to " + thesis), qPrintable(detail()));
+        QCOMPARE(bytesOfFile(thesis), "mine");
     }
 
     EXHAUSTIVE void fromASyntaxErrorToTheNextStage()
@@ -626,7 +641,7 @@ private Q_SLOTS:
         openStage();
         editor().replaceCode(endlessProgram());
         m_page->test();
-        QTRY_VERIFY(QFile::exists(startMarker()));
+        QTRY_VERIFY(hasEndlessProgramStarted());
         keepPicture("testing");
         click("cancelTest");
         QVERIFY(!m_page->isTesting());
@@ -662,7 +677,7 @@ private Q_SLOTS:
         const QString source = m_folder->filePath("wrong.py");
         QVERIFY(QFile::copy(RETRYLAB_SOURCE_DIR "/tests/programs/wrong.py", source));
         m_page->showOwnProgram();
-        QVERIFY(detail().contains("your permissions"));
+        QCOMPARE(detail().contains("your permissions"), !hasLandlock());
         QCOMPARE(checks()->topLevelItemCount(), handlerAssignment().checks().size());
         testCommandText("python3 -S " + source + " each-alone");
         QCOMPARE(title(), "Testing…");
@@ -780,7 +795,7 @@ private Q_SLOTS:
         QFile program(m_folder->filePath("endless.py"));
         QVERIFY(program.open(QIODevice::WriteOnly) && program.write(endlessProgram().toUtf8()) > 0 && program.flush());
         testCommandText("python3 " + program.fileName());
-        QTRY_VERIFY(QFile::exists(startMarker()));
+        QTRY_VERIFY(hasEndlessProgramStarted());
         m_page.reset();
         QVERIFY(waitForNoChildProcess());
     }

@@ -6,8 +6,10 @@
 #include "pages/coding/resultpane.h"
 #include "pages/coding/trypane.h"
 #include "support/files/atomicwrite.h"
+#include "support/classfolder.h"
 #include "support/i18n/language.h"
 #include "support/labtest.h"
+#include "support/landlock.h"
 #include "support/programtest.h"
 #include "support/stagesolution.h"
 #include "ui/views/trace/tracereader.h"
@@ -137,6 +139,19 @@ private Q_SLOTS:
         for (int line = 1; line <= 11; ++line)
             starts << statementLineAt(code, line);
         QCOMPARE(starts, (QList{1, 1, 1, 6, 6, 6, 6, 6, 6, 10, 0}));
+    }
+
+    void aRefusedAccessIsNamed()
+    {
+        SKIP_WITHOUT_LANDLOCK();
+        const QString folder = m_folder->filePath("tmp");
+        writeClassFolder(folder, {{"thesis", "mine"}});
+        openCode("import shutil\nshutil.rmtree('" + folder + "', ignore_errors=True)\n" + codeAfterHints(2));
+        click("showTry");
+        click("trySend");
+        QVERIFY2(detail().contains("refused access to " + folder), qPrintable(detail()));
+        QCOMPARE(rows("jobs"), 1);
+        QCOMPARE(bytesOfFile(folder + "/thesis"), "mine");
     }
 
     void saysWhyAPausedProcessIsGoneAfterLeaving()

@@ -32,7 +32,7 @@ def _is_standard_module(filename: str) -> bool:
     return os.path.basename(folder) in ("lib-dynload", "DLLs") or folder == sqlite_folder
 
 
-def _is_called_harmlessly() -> bool:
+def is_called_harmlessly() -> bool:
     frame: FrameType | None = sys._getframe()
     while frame is not None and is_library(frame.f_code.co_filename):
         module = frame.f_globals.get("__name__")
@@ -44,7 +44,7 @@ def _is_called_harmlessly() -> bool:
 
 def guard_handlers(channel: Channel) -> dict[str, Callable[..., None]]:
     def refusing(reason: str, event: str) -> Callable[..., None]:
-        return lambda *_args: None if _is_called_harmlessly() else channel.give_up(reason, event)
+        return lambda *_args: None if is_called_harmlessly() else channel.give_up(reason, event)
 
     def on_import(module: str, filename: str | None, *_paths: object) -> None:
         if filename is None:  # Only a native module is announced with its file.

@@ -6,6 +6,7 @@ import gc
 import os
 import sys
 
+from .attempts import attempt_handlers
 from .channel import Channel
 from .clock import Clock
 from .filelocks import LockHooks
@@ -81,8 +82,11 @@ def main() -> None:
     redirect_warnings()
     replace(os, "_exit", channel.exit)
     handlers = {**files.audit_handlers(), **LockHooks(channel, files).audit_handlers(), **guard_handlers(channel)}
+    attempts = attempt_handlers(channel, folder)
 
     def audit(event: str, args: tuple[Any, ...]) -> None:
+        if event in attempts:
+            attempts[event](*args)
         if event in handlers:
             handlers[event](*args)
 

@@ -6,6 +6,8 @@ import os
 import sqlite3
 import time
 
+# A confined program cannot write to the runner's folder, so the modules that only some runs need are compiled now.
+from . import assignment, function, keysearch, seeding, services, stepping, uncommitted  # noqa: F401
 from .channel import Channel
 
 

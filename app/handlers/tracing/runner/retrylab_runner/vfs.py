@@ -11,6 +11,7 @@ import sqlite3
 import sys
 from ctypes import CFUNCTYPE, c_double, c_int, c_int64, c_void_p
 
+from .attempts import WRITE as WRITE_ATTEMPT
 from .channel import BUSY, BUSY_HANDLER, EXCLUSIVE_LOCK, NO_SPACE, OTHER_LOCK, SHARED_LOCK, WRITE_LOCK, Channel
 from .clock import Clock
 from .folder import Folder
@@ -149,6 +150,8 @@ class VfsHooks:
         is_inside, name = self._name_of(path)
         if is_inside and flags & OPEN_CREATE:
             self._channel.call("path", name, data=b"open")
+        elif flags & OPEN_CREATE:
+            self._channel.note("attempt", name, WRITE_ATTEMPT)
         result = self._checked(real, vfs, path, file, flags, out_flags)
         if result == SQLITE_CANTOPEN and is_inside and flags & OPEN_CREATE and _could_be_created(ctypes.string_at(path)):
             self._channel.exit_on_disk_error(errno.EIO)  # SQLite tried again without creating the file, which hides the cause.
