@@ -180,8 +180,10 @@ void closeAllBut(int one)
 
 [[noreturn]] void superviseProgram(const LaunchParameters &launch, pid_t parent)
 {
-    setsid();                         // Detach from the terminal, so that Ctrl+C reaches only Retry Lab.
-    prctl(PR_SET_NAME, "supervisor"); // It must survive "killall -9 retrylab" to do its work.
+    setsid(); // Detach from the terminal, so that Ctrl+C reaches only Retry Lab.
+    // The name lets it survive "killall -9 retrylab". AddressSanitizer's prctl() would wait forever for a lock that another
+    // thread held during fork().
+    syscall(__NR_prctl, PR_SET_NAME, "supervisor");
     prctl(PR_SET_CHILD_SUBREAPER, 1);
     prctl(PR_SET_PDEATHSIG, SIGTERM);
     sigset_t signals;

@@ -8,6 +8,8 @@
 #include <QDir>
 #include <QScopeGuard>
 
+#include <thread>
+
 using namespace retrylab;
 
 /// The Python runner, the fallbacks from it, finding Python, and independence of the host.
@@ -331,6 +333,20 @@ private Q_SLOTS:
             "fcntl.fcntl(lock, fcntl.F_OFD_SETLKW, struct.pack('hhqqi4x', fcntl.F_WRLCK, 0, 0, 0, 0))");
         const ProgramReport report = check(testPython() + u' ' + source, {ProgramCheck::Race}, {TracerKind(tracer)});
         QVERIFY2(report.count(Status::Passed) == 3, qPrintable(problemsOf(report)));
+    }
+
+    /// A lock that another thread holds during fork() stays locked in the child. Sanitizers take one when a thread starts or ends.
+    void programsStartWhileOtherThreadsStartAndEnd()
+    {
+        const std::jthread churn([](const std::stop_token &stop) {
+            while (!stop.stop_requested())
+                std::thread([] {}).join();
+        });
+        for (int start = 0; start < 200; ++start) {
+            const auto end = runTraced({.argv = {"/bin/echo", "hello"}, .folder = m_folder->path()});
+            QVERIFY(end);
+            QCOMPARE(end->output, "hello\n");
+        }
     }
 };
 
