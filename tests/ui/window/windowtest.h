@@ -118,9 +118,16 @@ protected:
         QTRY_VERIFY2(std::ranges::any_of(action->associatedObjects(), isMenu), name);
         action->trigger();
     }
+    /// The end of a run arrives a moment before the session is idle. In between, Run would pause the old run.
+    bool isAboutToBeIdle() const
+    {
+        const LabSession &session = m_window->session();
+        return session.state() == LabSession::State::Running && session.pendingStarts() == 0 && now().hasEnded();
+    }
     /// Clicks the action's button, or chooses it from its menu if it has no button.
     void press(const char *name)
     {
+        QTRY_VERIFY(!isAboutToBeIdle());
         auto *action = find<QAction>(name);
         QVERIFY2(action && action->isEnabled(), name);
         QAbstractButton *button = find<RunBar>()->buttonFor(action);
