@@ -101,6 +101,7 @@ protected:
         const int index = int(std::ranges::find(steps, id, &Scenario::id) - steps.begin());
         clickEntry("lecturePlace", [index](QMenu &menu) { return menu.actions().value(index); });
         QTRY_VERIFY(findScenario(id)->isSetUpIn(now().experiment()) && isAsking());
+        QTRY_COMPARE(m_window->session().pendingStarts(), 0);
     }
     /// Presses Next until the run has ended, and returns how often.
     int pressThroughRun(const QString &expected)

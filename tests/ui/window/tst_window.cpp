@@ -351,7 +351,7 @@ private Q_SLOTS:
         auto *bar = find<MessageBar>();
         QVERIFY(QFile::remove(file()));
         for (int i = 0; i < 3; ++i) {
-            QTRY_VERIFY(bar->isVisible());
+            QTRY_VERIFY(bar->isVisible() && m_window->session().state() == LabSession::State::Idle);
             press("run"); // Which takes away what was said before.
         }
         QTRY_VERIFY(bar->isVisible());

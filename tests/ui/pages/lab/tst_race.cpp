@@ -69,15 +69,15 @@ class TestRace : public QObject, private WindowTest
     /// then, so it has to know where that click was: it goes to the window, as a real one does.
     void choose(const char *name, int entry)
     {
-        QTimer::singleShot(0, this, [entry] {
-            auto *menu = qobject_cast<QMenu *>(QApplication::activePopupWidget());
-            QVERIFY(menu);
-            QAction *action = menu->actions().value(entry);
-            QVERIFY(action && action->isEnabled());
-            QTest::mouseClick(menu, Qt::LeftButton, {}, menu->actionGeometry(action).center());
-        });
         const auto *opens = find<QPushButton>(name);
-        QVERIFY2(opens && opens->isVisible() && opens->isEnabled(), name);
+        QVERIFY2(opens && opens->isVisible(), name);
+        QMenu *menu = opens->menu();
+        // The choices arrive after the events that lead to them.
+        QTRY_VERIFY2(opens->isEnabled() && entry < menu->actions().size() && menu->actions().at(entry)->isEnabled(), name);
+        QTimer::singleShot(0, this, [menu, entry] {
+            QCOMPARE(QApplication::activePopupWidget(), menu);
+            QTest::mouseClick(menu, Qt::LeftButton, {}, menu->actionGeometry(menu->actions().at(entry)).center());
+        });
         QTest::mouseClick(m_window->windowHandle(), Qt::LeftButton, {}, opens->mapTo(m_window.get(), opens->rect().center()));
     }
     TraceReader trace() const { return TraceReader(find<TimelineView>()); }
