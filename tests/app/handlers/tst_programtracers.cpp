@@ -335,7 +335,7 @@ private Q_SLOTS:
         QVERIFY2(report.count(Status::Passed) == 3, qPrintable(problemsOf(report)));
     }
 
-    /// A lock that another thread holds during fork() stays locked in the child. Sanitizers take one when a thread starts or ends.
+    /// A lock that another thread holds during fork() stays locked in the child. Sanitizers lock when a thread starts.
     void programsStartWhileOtherThreadsStartAndEnd()
     {
         const std::jthread churn([](const std::stop_token &stop) {
