@@ -15,7 +15,7 @@
 
 using namespace retrylab;
 
-/// Programs written against a release keep working. See tests/data/released/README.md.
+/// Programs written against the last release keep working. See tests/data/released/README.md.
 class TestReleasedOutput : public QObject
 {
     Q_OBJECT
@@ -25,7 +25,7 @@ class TestReleasedOutput : public QObject
     struct RecordedCommand
     {
         QString line;
-        QJsonObject results; ///< By release. Empty if the command has not been recorded yet.
+        QJsonObject result; ///< Empty if the command has not been recorded yet.
     };
 
     const QDir m_folder{RETRYLAB_SOURCE_DIR "/tests/data/released/output"};
@@ -40,19 +40,26 @@ class TestReleasedOutput : public QObject
     }
     static QString commandOf(const QString &line) { return Invocation(QProcess::splitCommand(line)).command().name; }
 
+    /// The arguments of a recorded line, after the upgrade steps that remove an option.
+    QStringList upgradedArguments(const QString &line) const
+    {
+        QStringList arguments = QProcess::splitCommand(line);
+        for (const QString &option : ruleFields("removedOptions", commandOf(line)))
+            arguments.removeAll(option);
+        return arguments;
+    }
+
     QList<RecordedCommand> recordings(const QString &filePattern = "*.txt") const
     {
         static const QRegularExpression start("^\\$ ", QRegularExpression::MultilineOption);
-        static const QRegularExpression status("^exit ", QRegularExpression::MultilineOption);
         QList<RecordedCommand> commands;
         for (const QFileInfo &file : m_folder.entryInfoList({filePattern}, QDir::Files, QDir::Name)) {
             for (const QString &entry : QString::fromUtf8(stored::read(file.filePath())).split(start, Qt::SkipEmptyParts)) {
                 RecordedCommand command{entry.section('\n', 0, 0), {}};
-                for (const QString &recording : entry.split(status).mid(1)) {
-                    const QString heading = recording.section('\n', 0, 0); // "0 in 1.2.0"
-                    command.results[heading.section(' ', 2)] = released::parseOutput(
-                        heading.section(' ', 0, 0).toInt(), recording.section('\n', 1), formatOf(command.line));
-                }
+                const QString heading = entry.section('\n', 1, 1); // "exit 0 in 1.3.0"
+                const int exitCode = heading.section(' ', 1, 1).toInt();
+                if (!heading.isEmpty())
+                    command.result = released::parseOutput(exitCode, entry.section('\n', 2), formatOf(command.line));
                 commands << command;
             }
         }
@@ -74,11 +81,11 @@ class TestReleasedOutput : public QObject
         QTest::addColumn<QJsonObject>("recorded");
         for (const RecordedCommand &command : recordings(filePattern)) {
             if (!sample || sample->selects())
-                QTest::newRow(qPrintable(command.line)) << command.line << command.results;
+                QTest::newRow(qPrintable(command.line)) << command.line << command.result;
         }
     }
 
-    /// Runs the command once, as record.py does, and compares the result with the recording of each release.
+    /// Runs the command once, as record.py does, and compares the result with its recording.
     void compareWithRecording() const
     {
         QFETCH(QString, line);
@@ -99,7 +106,7 @@ class TestReleasedOutput : public QObject
         process.setProcessEnvironment(environment);
         process.setWorkingDirectory(released::writableCopy(m_folder.filePath("inputs"), home + "/work"));
         process.setStandardInputFile(QProcess::nullDevice());
-        process.start(QCoreApplication::applicationDirPath() + "/retrylab", QProcess::splitCommand(line));
+        process.start(QCoreApplication::applicationDirPath() + "/retrylab", upgradedArguments(line));
         QVERIFY(process.waitForFinished(waitLimitMs()));
         QCOMPARE(process.exitStatus(), QProcess::NormalExit);
         const QByteArray bytes = fillsGradebook(line) ? stored::read(process.workingDirectory() + "/feedback/gradebook.csv")
@@ -111,14 +118,10 @@ class TestReleasedOutput : public QObject
         for (const char *kind : {"prose", "times", "environment"})
             tolerance.ignoredFields += ruleFields(kind, command);
         const QJsonObject actual = released::parseOutput(process.exitCode(), output, formatOf(line));
-        QStringList problems;
-        for (const QString &release : recorded.keys()) {
-            QList<released::Correction> corrections;
-            for (const QJsonValue entry : m_rules["corrections"][line][release].toArray())
-                corrections.append({entry["path"].toString(), entry["value"], entry["reason"].toString()});
-            for (const QString &problem : released::outputProblems(recorded[release].toObject(), actual, tolerance, corrections))
-                problems << release + ": " + problem;
-        }
+        QList<released::Correction> corrections;
+        for (const QJsonValue entry : m_rules["corrections"][line].toArray())
+            corrections.append({entry["path"].toString(), entry["value"], entry["reason"].toString()});
+        QStringList problems = released::outputProblems(recorded, actual, tolerance, corrections);
         if (!problems.isEmpty())
             problems << QString::fromUtf8(process.readAllStandardError());
         VERIFY_NONE(problems);
@@ -147,13 +150,12 @@ private Q_SLOTS:
         std::set<std::pair<QString, Format>> covered;
         QSet<int> exitCodes;
         for (const RecordedCommand &command : recordings()) {
-            for (const QJsonValue result : command.results) {
-                exitCodes << result["exit"].toInt();
-                if (result["rows"].isArray() && !fillsGradebook(command.line))
-                    covered.insert({commandOf(command.line), formatOf(command.line)});
-                if (result["exit"] == 0 || result["rows"].isArray())
-                    covered.insert({commandOf(command.line), Format::Prose});
-            }
+            const QJsonObject &result = command.result;
+            exitCodes << result["exit"].toInt();
+            if (result["rows"].isArray() && !fillsGradebook(command.line))
+                covered.insert({commandOf(command.line), formatOf(command.line)});
+            if (result["exit"] == 0 || result["rows"].isArray())
+                covered.insert({commandOf(command.line), Format::Prose});
         }
         QCOMPARE(exitCodes, (QSet{0, 1, 2, 3}));
         const QJsonObject options = released::readObject(m_folder.filePath("options.json"));
@@ -185,8 +187,9 @@ private Q_SLOTS:
                 for (const QString &spelling : recorded["names"].toVariant().toStringList()) {
                     const QByteArray where = (name + ' ' + spelling).toUtf8();
                     const Option *option = command->findNamed(spelling.mid(spelling.startsWith("--") ? 2 : 1));
-                    if (!option || option->listing == Option::Listing::Ignored)
-                        QFAIL(where);
+                    QVERIFY2(!option == ruleFields("removedOptions", name).contains(spelling), where);
+                    if (!option)
+                        continue;
                     QVERIFY2(option->takesValue() == recorded["takesValue"].toBool(), where);
                     QVERIFY2(!recorded["default"].isString() || option->defaultValue == recorded["default"].toString(), where);
                     for (const QString &choice : recorded["choices"].toVariant().toStringList())
@@ -201,25 +204,30 @@ private Q_SLOTS:
     void everyRuleApplies()
     {
         QHash<QString, QSet<QString>> fields;
-        QHash<QString, QStringList> releasesByLine;
+        QStringList lines;
         for (const RecordedCommand &command : recordings()) {
-            for (const QJsonValue result : command.results)
-                fields[commandOf(command.line)] += released::fieldsOf(result);
-            QVERIFY2(!releasesByLine.contains(command.line), qPrintable(command.line));
-            releasesByLine[command.line] = command.results.keys();
+            fields[commandOf(command.line)] += released::fieldsOf(command.result);
+            QVERIFY2(!lines.contains(command.line), qPrintable(command.line));
+            lines << command.line;
         }
-        QCOMPARE(m_rules.keys(), (QStringList{"catalogues", "corrections", "environment", "prose", "times"}));
+        QCOMPARE(m_rules.keys(), (QStringList{"catalogues", "corrections", "environment", "prose", "removedOptions", "times"}));
         for (const char *kind : {"catalogues", "environment", "prose", "times"}) {
             for (const QString &command : m_rules[kind].toObject().keys()) {
                 for (const QString &field : ruleFields(kind, command))
                     QVERIFY2(fields[command].contains(field) && field != "exit", qPrintable(command + ": " + field));
             }
         }
-        for (const QString &line : m_rules["corrections"].toObject().keys()) {
-            const QStringList releases = m_rules["corrections"][line].toObject().keys();
-            QVERIFY2(!releases.isEmpty(), qPrintable(line));
-            for (const QString &release : releases)
-                QVERIFY2(releasesByLine.value(line).contains(release), qPrintable(line + ": " + release));
+        for (const QString &line : m_rules["corrections"].toObject().keys())
+            QVERIFY2(lines.contains(line), qPrintable(line));
+    }
+
+    void everyRemovedOptionHasAnUpgradeStep()
+    {
+        const QString changes = QString::fromUtf8(stored::read(RETRYLAB_SOURCE_DIR "/resources/docs/changes.md"));
+        const QString newestRelease = changes.section("\n## ", 1, 1);
+        for (const QString &command : m_rules["removedOptions"].toObject().keys()) {
+            for (const QString &option : ruleFields("removedOptions", command))
+                QVERIFY2(newestRelease.contains(option + '`'), qPrintable(command + ' ' + option));
         }
     }
 

@@ -1,8 +1,6 @@
 #!/usr/bin/env python3
 """Records the output and the options of a released retrylab for tst_releasedoutput. See ../README.md."""
 import argparse
-import csv
-import io
 import json
 import os
 import re
@@ -55,27 +53,6 @@ def record_command(program, version, command):
     return f"exit {code} in {version}\n{output}"
 
 
-def paths_in(value, path=()):
-    children = value.items() if isinstance(value, dict) else enumerate(value) if isinstance(value, list) else []
-    return {path}.union(*(paths_in(child, (*path, key)) for key, child in children))
-
-
-def recorded_paths(recording):
-    output = recording.partition("\n")[2]
-    return paths_in(json.loads(output) if output.startswith("{") else list(csv.reader(io.StringIO(output))))
-
-
-def updated_recordings(program, version, command, text):
-    """Records a new command line. A release also replaces unreleased recordings, and is added if it has more fields or rows."""
-    recordings = re.split(r"^(?=exit )", text, flags=re.MULTILINE)[1:]
-    if version != UNRELEASED:
-        recordings = [one for one in recordings if not one.splitlines()[0].endswith(UNRELEASED)]
-    elif recordings:
-        return recordings
-    new = record_command(program, version, command)
-    return recordings if recordings and recorded_paths(new) <= recorded_paths(recordings[-1]) else [*recordings, new]
-
-
 def record_options(program, command):
     code, text = run(program, [*command.split(), "--help"])
     if code != 0:
@@ -98,20 +75,24 @@ def record_options(program, command):
 def main():
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("program", type=os.path.abspath, help="retrylab, with retrylab-worker and retrylab-window beside it")
-    parser.add_argument("--release", action="store_true", help="the program is a release: record everything that it adds")
+    parser.add_argument("--release", action="store_true", help="the program is a release: replace every recording")
     arguments = parser.parse_args()
     version = re.match(r"retrylab (\S+),", run(arguments.program, ["--version"])[1])[1] if arguments.release else UNRELEASED
 
     for path in sorted(HERE.glob("*.txt")):
         text = ""
         for entry in re.split(r"^\$ ", path.read_text(encoding="utf-8"), flags=re.MULTILINE)[1:]:
-            command, _, recordings = entry.partition("\n")
-            text += f"$ {command}\n" + "".join(updated_recordings(arguments.program, version, command, recordings))
+            command, _, recording = entry.partition("\n")
+            if arguments.release or not recording:
+                recording = record_command(arguments.program, version, command)
+            text += f"$ {command}\n{recording}"
         path.write_text(text, encoding="utf-8")
 
     path = HERE / "options.json"
     commands = json.loads(path.read_text(encoding="utf-8"))
     for command, recorded in commands.items():
+        if arguments.release:
+            recorded.clear()
         recorded += [option for option in record_options(arguments.program, command) if option not in recorded]
     path.write_text(one_row_per_line(commands), encoding="utf-8")
 
