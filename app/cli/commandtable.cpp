@@ -122,20 +122,6 @@ Option listedAs(Listing listing, Option option)
     return option;
 }
 
-OptionList ignoring(const QStringList &names, OptionList options)
-{
-    for (Option &option : options) {
-        if (names.isEmpty() || names.contains(option.name))
-            option.listing = Listing::Ignored;
-    }
-    return options;
-}
-
-OptionList ignoringAll(const OptionList &options)
-{
-    return ignoring({}, options);
-}
-
 OptionList without(const QStringList &names, OptionList options)
 {
     options.removeIf([&](const Option &option) { return names.contains(option.name); });
@@ -212,7 +198,7 @@ struct CommonOptions
     OptionList search = OptionList{format, saveRun, keepFiles, forceOption(), journal, synchronous} + request + timingAndServices;
     OptionList experiment = OptionList{expect} + search;
     /// For experiments whose designs call no external service.
-    OptionList localExperiment = ignoring({u"service"_s, u"relays"_s, u"receiver-recognises"_s}, experiment);
+    OptionList localExperiment = without({u"service"_s, u"relays"_s, u"receiver-recognises"_s}, experiment);
 };
 
 CommandSpec windowRow(const CommonOptions &common)
@@ -245,7 +231,8 @@ CommandSpec windowRow(const CommonOptions &common)
                     {u"size"_s, Type::Text, u"WIDTHxHEIGHT"_s, CommandLineText::tr("Size of the screenshot."), u"1366x768"_s},
                     forceOption(),
                     {.name = u"version"_s, .help = CommandLineText::tr("Show the version."), .aliases = {u"v"_s}},
-                    {.name = u"first-paint"_s, .listing = Listing::Hidden}}, // For tests/bench.
+                    flagOption(u"first-paint"_s,
+                               CommandLineText::tr("Exit once the window is drawn, to measure its start-up time."))},
         .runsInWindow = true};
 }
 
@@ -377,7 +364,7 @@ QList<CommandSpec> runRows(const CommonOptions &common)
                                optionalKill(CommandLineText::tr(
                                                 "The kill point: before-STEP, after-STEP, an index starting at 0, or none."),
                                             u"before-commit"_s)} +
-                    ignoring({u"relays"_s, u"receiver-recognises"_s}, common.experiment),
+                    without({u"relays"_s, u"receiver-recognises"_s}, common.experiment),
          .run = reconcileCommand},
     };
 }
@@ -463,10 +450,9 @@ QList<CommandSpec> attackRows(const CommonOptions &common)
         {.name = u"attack --new-program"_s,
          .summary = CommandLineText::tr("write a correct program, or a starter for homework"),
          .example = u"python submit.py"_s,
-         .options = OptionList{choiceOption(u"new-program"_s, u"LANGUAGE"_s, CommandLineText::tr("Programming language."),
-                                            programLanguages()),
-                               pathArgument(u"file"_s, u"FILE"_s, CommandLineText::tr("The file to create."), true), starter} +
-                    ignoringAll(OptionList{program, powerCut, common.messages} + without({u"force"_s}, common.experiment)),
+         .options = {choiceOption(u"new-program"_s, u"LANGUAGE"_s, CommandLineText::tr("Programming language."),
+                                  programLanguages()),
+                     pathArgument(u"file"_s, u"FILE"_s, CommandLineText::tr("The file to create."), true), starter},
          .run = newProgramCommand},
         {.name = u"attack --program"_s,
          .summary = CommandLineText::tr("test your own program with retries, crashes and races"),
@@ -559,7 +545,7 @@ QList<CommandSpec> powerCutRows(const CommonOptions &common)
          .example = u"--journal WAL"_s,
          .options = OptionList{flagOption(u"operations"_s,
                                           CommandLineText::tr("Only print a numbered list of the file operations."))} +
-                    workload + ignoringAll(exploration),
+                    workload,
          .run = powerCutCommand},
         {.name = u"powercut --table"_s,
          .summary = CommandLineText::tr("compare all journal modes and synchronous levels"),
@@ -601,23 +587,22 @@ QList<CommandSpec> lessonsRows(const CommonOptions &common)
                                 flagOption(u"hide-names"_s, CommandLineText::tr("Replace names with numbers.")),
                                 {u"lessons"_s, Type::Path, u"DIR"_s,
                                  CommandLineText::tr("Folder from which collect reads the text of your own lessons.")}};
-    const OptionList unused = ignoringAll(collecting + OptionList{common.format});
     return {
         {.name = u"lessons"_s, .summary = CommandLineText::tr("list, create or check lessons, or collect hand-ins")},
         {.name = u"lessons list"_s,
          .summary = CommandLineText::tr("list the lessons and exercises"),
          .example = u"--format csv"_s,
-         .options = OptionList{folder, common.format} + ignoringAll(collecting),
+         .options = {folder, common.format},
          .run = lessonsListCommand},
         {.name = u"lessons new"_s,
          .summary = CommandLineText::tr("create your own lesson from a template, with a guide"),
          .example = u"my-lesson"_s,
-         .options = OptionList{pathArgument(u"path"_s, u"DIR"_s, CommandLineText::tr("The folder to create."), true)} + unused,
+         .options = {pathArgument(u"path"_s, u"DIR"_s, CommandLineText::tr("The folder to create."), true)},
          .run = lessonsNewCommand},
         {.name = u"lessons check"_s,
          .summary = CommandLineText::tr("run lessons and report any errors in them"),
          .example = u"my-lesson"_s,
-         .options = OptionList{folder} + unused,
+         .options = {folder},
          .run = lessonsCheckCommand},
         {.name = u"lessons collect"_s,
          .summary = CommandLineText::tr("summarise the hand-ins of a class in one table"),
@@ -698,7 +683,6 @@ CommandSpec gradeRow(const CommonOptions &common)
                    CommandLineText::tr("Run the programs with your permissions and environment variables. They can then read, "
                                        "change and delete your files.")),
         flagOption(u"force"_s, CommandLineText::tr("Replace files in the feedback folder that belong to other work.")),
-        {.name = u"yes"_s, .listing = Listing::Hidden},
         flagOption(u"bom"_s, CommandLineText::tr("Start CSV output with a UTF-8 byte-order mark, for Excel.")),
         integerOption(u"seed"_s, CommandLineText::tr("Seed for the random histories."), {0, kLargestInteger}, 1)};
     return {.name = u"grade"_s,
@@ -866,8 +850,7 @@ QList<CommandSpec> commandTable()
         {.name = u"help"_s,
          .help = CommandLineText::tr("Show the help for the command."),
          .aliases = {u"h"_s},
-         .listing = Listing::Shared},
-        {.name = u"help"_s, .aliases = {u"help-all"_s, u"?"_s}, .listing = Listing::Hidden}};
+         .listing = Listing::Shared}};
     for (CommandSpec &command : table)
         command.options += everywhere;
     return table;
@@ -876,7 +859,7 @@ QList<CommandSpec> commandTable()
 QStringList Option::spellings() const
 {
     QStringList all;
-    for (const QString &one : isNamed() ? QStringList{name} + aliases : QStringList())
+    for (const QString &one : names())
         all << (one.size() == 1 ? u"-"_s : u"--"_s) + one;
     return all;
 }

@@ -18,15 +18,13 @@ struct Option
     enum class Type { Flag, Text, Choice, Integer, Decimal, Path, Design, KillPoint, Step };
     enum class Syntax { Named, Positional, Either };
     enum class Listing {
-        Own,     ///< Documented with its command.
-        Shared,  ///< The same in many commands, so the man page and the reference describe it once.
-        Hidden,  ///< Works, but is not documented.
-        Ignored, ///< Has no effect on this command. Accepted with a warning, because a released version accepted it.
+        Own,    ///< Documented with its command.
+        Shared, ///< The same in many commands, so the man page and the reference describe it once.
     };
 
     QString name; ///< Without dashes.
     Type type = Type::Flag;
-    QString valueName = {};
+    QString valueName = {}; ///< Empty only for a flag.
     QString help = {};
     QString defaultValue = {};
     QStringList choices = {}; ///< Enforced for Type::Choice; otherwise only offered by completion.
@@ -43,8 +41,9 @@ struct Option
     bool takesValue() const { return type != Type::Flag; }
     bool isNamed() const { return syntax != Syntax::Positional; }
     bool isPositional() const { return syntax != Syntax::Named; }
-    bool isListed() const { return listing == Listing::Own || listing == Listing::Shared; }
-    /// With dashes: "--output", "-o". Empty for a positional argument.
+    /// The name and its aliases. Empty for a positional argument.
+    QStringList names() const { return isNamed() ? QStringList{name} + aliases : QStringList(); }
+    /// The names with dashes: "--output", "-o".
     QStringList spellings() const;
 };
 

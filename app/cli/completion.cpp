@@ -48,7 +48,7 @@ QStringList candidatesFor(const Invocation &typed, const QString &current)
         }
     } else if (current.startsWith(u'-')) {
         for (const Option &option : command.options)
-            found << (option.isListed() ? option.spellings() : QStringList());
+            found << option.spellings();
         for (const CommandSpec &other : table) {
             if (other.words() == command.words() && command.contains(other))
                 found << u"--"_s + other.selector();

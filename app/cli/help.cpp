@@ -26,8 +26,6 @@ QString synopsisOf(const CommandSpec &command, const QString &infix = {})
 {
     QStringList name{command.name}, positional, named;
     for (const Option &option : command.options) {
-        if (!option.isListed())
-            continue;
         if (option.name == command.selector())
             name << option.valueName;
         else if (option.isPositional())
@@ -167,6 +165,15 @@ QString overviewText()
            exitCodesParagraph();
 }
 
+QString allCommandsText()
+{
+    Definitions commands = subcommandsOf({});
+    commands.append({u"--version"_s, CommandLineText::tr("show the Retry Lab and SQLite versions")});
+    return titleLine() + u'\n' + usageLine(u"[COMMAND] [options]"_s) + helpSection(CommandLineText::tr("Commands:"), commands) +
+           helpParagraph(CommandLineText::tr("Designs: %1; or a design file saved from the window").arg(designIds())) +
+           exitCodesParagraph();
+}
+
 /// How a document marks up the parts of the reference.
 struct Markup
 {
@@ -290,15 +297,6 @@ QString roffText(const QString &plain)
 QString usageOf(const Option &option)
 {
     return option.isPositional() ? option.valueName : option.spellings().constLast() + u' ' + option.valueName;
-}
-
-QString allCommandsText()
-{
-    Definitions commands = subcommandsOf({});
-    commands.append({u"--version"_s, CommandLineText::tr("show the Retry Lab and SQLite versions")});
-    return titleLine() + u'\n' + usageLine(u"[COMMAND] [options]"_s) + helpSection(CommandLineText::tr("Commands:"), commands) +
-           helpParagraph(CommandLineText::tr("Designs: %1; or a design file saved from the window").arg(designIds())) +
-           exitCodesParagraph();
 }
 
 QString helpText(const CommandSpec &command)

@@ -10,7 +10,5 @@ QString usageOf(const Option &option);
 
 /// Wrapped for the terminal. For the default command, this is an overview of the main commands.
 QString helpText(const CommandSpec &command);
-/// What "help --all" prints.
-QString allCommandsText();
 
 } // namespace retrylab

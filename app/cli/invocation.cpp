@@ -9,7 +9,9 @@
 #include "support/i18n/contexts.h"
 #include "support/i18n/language.h"
 
+#include <QCommandLineParser>
 #include <QFileInfo>
+#include <QSet>
 
 #include <algorithm>
 #include <new>
@@ -20,92 +22,71 @@ namespace retrylab {
 
 namespace {
 
-const Option *findInAnyCommand(const QList<CommandSpec> &table, const QString &name)
-{
-    for (const CommandSpec &command : table) {
-        if (const Option *option = command.findNamed(name))
-            return option;
-    }
-    return nullptr;
-}
-
-/// The documented options of a command and its subcommands.
-QStringList listedSpellings(const QList<CommandSpec> &table, const CommandSpec &parent)
+/// The options of a command and its subcommands.
+QStringList spellingsWithin(const QList<CommandSpec> &table, const CommandSpec &parent)
 {
     QStringList spellings;
     for (const CommandSpec &command : table) {
-        for (const Option &option : command.options) {
-            if (option.isListed() && (command.name == parent.name || parent.contains(command)))
-                spellings << option.spellings();
-        }
+        if (command.name != parent.name && !parent.contains(command))
+            continue;
+        for (const Option &option : command.options)
+            spellings << option.spellings();
     }
     return spellings;
 }
 
-} // namespace
-
-/// The arguments as one command reads them. That depends on the command: --kills takes a value in chaos but not in schedules.
-struct Invocation::Tokens
+/// Each command needs its own parser: --kills takes a value in chaos but not in schedules.
+/// It also gets the options of the other commands, so that their values are not mistaken for the name of a command.
+void addOptionsFor(const CommandSpec &command, const QList<CommandSpec> &table, QCommandLineParser &parser)
 {
-    struct Named
-    {
-        QString spelling; ///< As typed, without the value.
-        QString name;     ///< Without dashes.
-        std::optional<QString> value;
-    };
-    QList<Named> named;
-    QStringList positionals;
-    QStringList rest; ///< The arguments without the command's words.
-
-    Tokens(const QList<CommandSpec> &table, const CommandSpec &command, const QStringList &arguments)
-    {
-        const qsizetype commandWords = command.words().size();
-        bool optionsEnded = false;
-        for (qsizetype i = 0; i < arguments.size(); ++i) {
-            const QString &argument = arguments[i];
-            const bool isPositional = optionsEnded || !argument.startsWith(u'-') || argument == u"-";
-            if (!isPositional || positionals.size() >= commandWords)
-                rest << argument;
-            if (isPositional) {
-                positionals << argument;
-            } else if (argument == u"--") {
-                optionsEnded = true;
-            } else {
-                Named one = split(argument);
-                const Option *own = command.findNamed(one.name), *option = own ? own : findInAnyCommand(table, one.name);
-                const bool asksForHelp = one.name == command.selector() && arguments.value(i + 1) == u"--help";
-                if (option && option->takesValue() && !one.value && !asksForHelp && i + 1 < arguments.size()) {
-                    one.value = arguments[++i];
-                    rest << arguments[i];
-                }
-                named << one;
-            }
+    parser.setSingleDashWordOptionMode(QCommandLineParser::ParseAsLongOptions); // Or else -theme would contain -h.
+    QSet<QString> added;
+    for (const CommandSpec &owner : QList{command} + table) {
+        for (const Option &option : owner.options) {
+            QStringList names = option.names();
+            names.removeIf([&added](const QString &name) { return added.contains(name); });
+            if (!names.isEmpty())
+                parser.addOption({names, {}, option.valueName});
+            added += QSet(names.cbegin(), names.cend());
         }
     }
+}
 
-    /// "--name", "--name=value", "-o", "-oFILE" or "-o=FILE".
-    static Named split(const QString &argument)
-    {
-        if (argument.startsWith(u"-o") && argument.size() > 2)
-            return {u"-o"_s, u"o"_s, argument.mid(argument[2] == u'=' ? 3 : 2)};
-        const QString spelling = argument.section(u'=', 0, 0);
-        const bool hasOwnDashes = spelling.startsWith(u"--") || spelling.size() == 2;
-        return {spelling, hasOwnDashes ? spelling.mid(spelling.startsWith(u"--") ? 2 : 1) : spelling,
-                argument.contains(u'=') ? std::optional(argument.section(u'=', 1)) : std::nullopt};
-    }
+bool parseArguments(QCommandLineParser &parser, const QStringList &arguments)
+{
+    return parser.parse(QStringList{u"retrylab"_s} + arguments);
+}
 
-    /// How many parts of the command's name the arguments contain; -1 unless they contain all.
-    qsizetype matchLength(const CommandSpec &command) const
-    {
-        const QStringList words = command.words();
-        if (positionals.mid(0, words.size()) != words)
-            return -1;
-        const QString selector = command.selector();
-        if (selector.isEmpty())
-            return words.size();
-        return std::ranges::any_of(named, [&](const Named &one) { return one.name == selector; }) ? words.size() + 1 : -1;
+/// How many parts the command's name has; -1 unless the arguments contain them all.
+qsizetype matchLength(const CommandSpec &command, const QList<CommandSpec> &table, const QStringList &arguments)
+{
+    const QStringList words = command.words();
+    if (!words.isEmpty() && !arguments.contains(words.constLast())) // Saves building most of the parsers.
+        return -1;
+    QCommandLineParser parser;
+    addOptionsFor(command, table, parser);
+    parseArguments(parser, arguments);
+    if (parser.positionalArguments().mid(0, words.size()) != words)
+        return -1;
+    if (command.selector().isEmpty())
+        return words.size();
+    return parser.isSet(command.selector()) ? words.size() + 1 : -1;
+}
+
+/// The parser reports no positions, so this parses ever more arguments until a positional one appears.
+QStringList withoutFirstPositional(QCommandLineParser &parser, QStringList arguments)
+{
+    for (qsizetype i = 0; i < arguments.size(); ++i) {
+        parseArguments(parser, arguments.first(i + 1));
+        if (!parser.positionalArguments().isEmpty()) {
+            arguments.removeAt(i);
+            break;
+        }
     }
-};
+    return arguments;
+}
+
+} // namespace
 
 Invocation::Invocation(const QStringList &arguments)
 {
@@ -122,27 +103,32 @@ void Invocation::parse(const QList<CommandSpec> &table, const QStringList &argum
     m_error.clear();
     qsizetype longest = -1;
     for (const CommandSpec &command : table) {
-        if (const qsizetype length = Tokens(table, command, arguments).matchLength(command); length > longest) {
+        if (const qsizetype length = matchLength(command, table, arguments); length > longest) {
             longest = length;
             m_command = command;
         }
     }
-    const Tokens tokens(table, m_command, arguments);
-    const QStringList positionals = tokens.positionals.mid(m_command.words().size());
-    m_rest = tokens.rest;
+    QCommandLineParser parser;
+    addOptionsFor(m_command, table, parser);
+    m_rest = arguments;
+    for (qsizetype i = 0; i < m_command.words().size(); ++i)
+        m_rest = withoutFirstPositional(parser, m_rest);
+    const bool isWellFormed = parseArguments(parser, m_rest);
 
     for (const QString &argument : arguments) {
         if (argument.contains(QChar::ReplacementCharacter)) // What Qt makes of invalid bytes.
             fail(CommandLineText::tr("“%1” is not valid UTF-8").arg(argument));
     }
-    for (const Tokens::Named &one : tokens.named) {
-        if (!findInAnyCommand(table, one.name))
-            fail(withSuggestion(CommandLineText::tr("unknown option “%1”").arg(one.spelling),
-                                closestWord(one.spelling, listedSpellings(table, m_command)), helpHint()));
+    if (const QStringList unknown = parser.unknownOptionNames(); !unknown.isEmpty()) {
+        const QString spelling = spellingOf(unknown.constFirst());
+        fail(withSuggestion(CommandLineText::tr("unknown option “%1”").arg(spelling),
+                            closestWord(spelling, spellingsWithin(table, m_command)), helpHint()));
     }
-    checkSubcommand(table, positionals.value(0));
-    readOptions(table, tokens);
-    readPositionals(positionals);
+    checkSubcommand(table, parser.positionalArguments().value(0));
+    readOptions(table, parser);
+    if (!isWellFormed)
+        explainSyntaxError(parser.optionNames());
+    readPositionals(parser.positionalArguments());
     for (const Option &option : std::as_const(m_command.options))
         checkValue(option);
 }
@@ -171,26 +157,37 @@ void Invocation::checkSubcommand(const QList<CommandSpec> &table, const QString 
                         prefix.isEmpty() ? helpHint() : expected));
 }
 
-void Invocation::readOptions(const QList<CommandSpec> &table, const Tokens &tokens)
+void Invocation::readOptions(const QList<CommandSpec> &table, const QCommandLineParser &parser)
 {
-    for (const Tokens::Named &one : tokens.named) {
-        const Option *option = m_command.findNamed(one.name);
-        if (!option) {
-            const auto variant = std::ranges::find_if(table, [&](const CommandSpec &other) {
-                const Option *found = other.findNamed(one.name);
-                return m_command.contains(other) && found && found->isListed();
-            });
-            const QString name = m_command.name.isEmpty() ? u"window"_s : m_command.name;
-            fail(
-                CommandLineText::tr("%1 does not support %2").arg(name, one.spelling) + u"; "_s +
-                (variant == table.end() ? helpHint() : CommandLineText::tr("see retrylab %1").arg(variant->name + u" --help"_s)));
-        } else if (option->takesValue() && !one.value) {
+    for (const QString &name : parser.optionNames()) {
+        if (const Option *option = m_command.findNamed(name)) {
+            m_values[option->name] = option->takesValue() ? parser.values(name) : QStringList{QString()};
+            continue;
+        }
+        const auto variant = std::ranges::find_if(
+            table, [&](const CommandSpec &other) { return m_command.contains(other) && other.findNamed(name); });
+        const QString command = m_command.name.isEmpty() ? u"window"_s : m_command.name;
+        fail(CommandLineText::tr("%1 does not support %2").arg(command, spellingOf(name)) + u"; "_s +
+             (variant == table.end() ? helpHint() : CommandLineText::tr("see retrylab %1").arg(variant->name + u" --help"_s)));
+    }
+    if (value(m_command.selector()) == u"--help") // As in "attack --program --help".
+        m_values.insert(u"help"_s, {});
+}
+
+/// The parser reports a missing or unexpected value only as a sentence in Qt's own words.
+void Invocation::explainSyntaxError(const QStringList &givenNames)
+{
+    for (const QString &name : givenNames) {
+        const Option *option = m_command.findNamed(name);
+        if (!option)
+            continue;
+        const auto uses = std::ranges::count_if(givenNames,
+                                                [option](const QString &one) { return option->names().contains(one); });
+        if (option->takesValue() && values(option->name).size() < uses) {
             m_unfinishedOption = option->name;
-            fail(CommandLineText::tr("%1 requires %2").arg(one.spelling, option->valueName));
-        } else if (!option->takesValue() && one.value) {
-            fail(CommandLineText::tr("%1 does not take a value").arg(one.spelling));
-        } else {
-            m_values[option->name] << one.value.value_or(QString());
+            fail(CommandLineText::tr("%1 requires %2").arg(spellingOf(name), option->valueName));
+        } else if (!option->takesValue() && !m_rest.filter(u'-' + name + u'=').isEmpty()) {
+            fail(CommandLineText::tr("%1 does not take a value").arg(spellingOf(name)));
         }
     }
 }
@@ -240,6 +237,11 @@ void Invocation::fail(const QString &problem)
         m_error = problem;
 }
 
+QString Invocation::spellingOf(const QString &optionName) const
+{
+    return (m_rest.contains(u'-' + optionName) ? u"-"_s : u"--"_s) + optionName;
+}
+
 QString Invocation::helpHint() const
 {
     return CommandLineText::tr("see retrylab %1").arg((m_command.name + u" --help"_s).trimmed());
@@ -270,8 +272,7 @@ int execute(const Invocation &call, CommandHandler handler)
     if (call.wantsHelp() && !startsWithUnknownCommand) {
         if (!call.unknownCommand().isEmpty())
             complain(call.error());
-        const bool listsAll = call.command().name.isEmpty() && call.rest().contains(u"--help-all");
-        QTextStream(stdout) << (listsAll ? allCommandsText() : helpText(call.command()));
+        QTextStream(stdout) << helpText(call.command());
         return ExitOk;
     }
     if (!call.error().isEmpty() && call.command().name != u"help") // Its options belong to the command that it describes.
@@ -279,10 +280,6 @@ int execute(const Invocation &call, CommandHandler handler)
     const auto options = Options::read(call);
     if (!options)
         return usageError(options.error().text());
-    for (const Option &option : call.command().options) {
-        if (option.listing == Option::Listing::Ignored && option.isNamed() && call.has(option.name))
-            warnIgnored(option.name, call.command().name);
-    }
     try {
         return handler(call, *options);
     } catch (const std::bad_alloc &) {

@@ -4,6 +4,8 @@
 
 #include <QMap>
 
+class QCommandLineParser;
+
 namespace retrylab {
 
 /// A command line, parsed with the command table. Options may appear anywhere, even before the command.
@@ -34,14 +36,14 @@ public:
     const QString &unfinishedOption() const { return m_unfinishedOption; }
 
 private:
-    struct Tokens;
-
     void parse(const QList<CommandSpec> &table, const QStringList &arguments);
     void checkSubcommand(const QList<CommandSpec> &table, const QString &word);
-    void readOptions(const QList<CommandSpec> &table, const Tokens &tokens);
+    void readOptions(const QList<CommandSpec> &table, const QCommandLineParser &parser);
+    void explainSyntaxError(const QStringList &givenNames);
     void readPositionals(QStringList words);
     void checkValue(const Option &option);
     void fail(const QString &problem);
+    QString spellingOf(const QString &optionName) const;
     QString helpHint() const;
 
     CommandSpec m_command;

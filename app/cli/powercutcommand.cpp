@@ -65,13 +65,13 @@ int powerCutCommand(const Invocation &call, const Options &options)
     const auto trace = record(workload);
     if (!trace)
         return runError(trace.error());
-    const auto cuts = cutsFor(*trace, call.value(u"cut"));
-    if (!cuts)
-        return usageError(cuts.error().text());
     if (call.has(u"operations")) {
         options.print(operationsSheet(*trace, workload));
         return ExitOk;
     }
+    const auto cuts = cutsFor(*trace, call.value(u"cut"));
+    if (!cuts)
+        return usageError(cuts.error().text());
     ProgressLine progress;
     ExploreOptions how;
     how.statesPerCut = quint64(call.integer(u"states"));

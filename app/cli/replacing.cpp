@@ -129,7 +129,6 @@ QList<Error> writeOutputs(const FileSet &set, const QStringList &namedPaths, boo
         if (needsForce(file, namedPaths.contains(file.path)))
             endangered << file.path;
     }
-    endangered += set.obsolete;
     return endangered.isEmpty() ? writeFiles(set) : QList{forceRefusal(endangered)};
 }
 

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "support/base/error.h"
-#include "support/files/fileset.h"
+#include "support/files/atomicwrite.h"
 
 #include <QList>
 #include <QString>

@@ -5,7 +5,7 @@
 #include "export/runfile/runfile.h"
 #include "export/webpage/webpage.h"
 #include "model/history/masked.h"
-#include "support/files/fileset.h"
+#include "support/files/atomicwrite.h"
 #include "support/files/typedpath.h"
 #include "support/i18n/contexts.h"
 

@@ -1,7 +1,7 @@
 /* Handles one request: ./submit FILE SCOPE RID PAYLOAD. To build it: cc submit.c -lsqlite3 -o submit
 
    This program is not safe to retry yet. Fix it until every check passes, starting with the first that fails:
-       retrylab attack --strict-durability --program ./submit
+       retrylab attack --program ./submit
    Even the last commit must survive a power cut. SQLite's default settings do not ensure that.
 
    FILE is a SQLite database with these tables:

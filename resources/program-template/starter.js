@@ -1,7 +1,7 @@
 // Handles one request: node submit.js FILE SCOPE RID PAYLOAD. Requires Node 22.13 or later, which includes SQLite.
 //
 // This program is not safe to retry yet. Fix it until every check passes, starting with the first that fails:
-//     retrylab attack --strict-durability --program "node submit.js"
+//     retrylab attack --program "node submit.js"
 // Even the last commit must survive a power cut. SQLite's default settings do not ensure that.
 //
 // FILE is a SQLite database with these tables:

@@ -1,7 +1,7 @@
 """Handles one request: python3 submit.py FILE SCOPE RID PAYLOAD.
 
 This program is not safe to retry yet. Fix it until every check passes, starting with the first that fails:
-    retrylab attack --strict-durability --program "python3 submit.py"
+    retrylab attack --program "python3 submit.py"
 Even the last commit must survive a power cut. SQLite's default settings do not ensure that.
 
 FILE is a SQLite database with these tables:

@@ -2,7 +2,7 @@
 # Handles one request: sh submit.sh FILE SCOPE RID PAYLOAD. Requires the sqlite3 shell.
 #
 # This script is not safe to retry yet. Fix it until every check passes, starting with the first that fails:
-#     retrylab attack --strict-durability --program "sh submit.sh"
+#     retrylab attack --program "sh submit.sh"
 # Even the last commit must survive a power cut. SQLite's default settings do not ensure that.
 #
 # FILE is a SQLite database with these tables:

@@ -140,7 +140,7 @@ private Q_SLOTS:
             commands << command.words().constFirst();
             const QString section = manual.section("\n.SS " + command.name + '\n', 1).section("\n.S", 0, 0);
             for (const Option &option : command.options) {
-                if (option.isListed() && option.isNamed())
+                if (option.isNamed())
                     QVERIFY2(section.contains("--" + option.name), qPrintable(command.name + ' ' + option.name));
             }
         }

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "support/files/fileset.h"
+#include "support/files/atomicwrite.h"
 
 // The names of the files that an export of a lecture derives.
 namespace retrylab {

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "export/office/referencedocument.h"
-#include "support/files/fileset.h"
+#include "support/files/atomicwrite.h"
 
 namespace retrylab {
 

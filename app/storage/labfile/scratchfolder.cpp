@@ -1,6 +1,5 @@
 #include "storage/labfile/scratchfolder.h"
 
-#include "support/files/fileset.h"
 #include "support/files/ownfolder.h"
 #include "support/files/writeerror.h"
 #include "support/platform/fileoperations.h"
@@ -130,7 +129,6 @@ void removeWhatWasLeft()
 /// Leaves the mutex locked so that no new folder is created. The wait is limited, as removing a large folder takes long.
 void removeAllBeforeExit()
 {
-    stopWritingFiles();
     if (folders().mutex.try_lock_for(std::chrono::seconds(1))) {
         for (const QString &path : std::as_const(folders().paths))
             removeWhole(path);

@@ -10,6 +10,9 @@
 #include <QFile>
 #include <QFileInfo>
 #include <QSaveFile>
+#include <QSet>
+
+#include <list>
 
 #ifdef Q_OS_UNIX
 #include <fcntl.h>
@@ -39,6 +42,60 @@ QString overwriteRefusal(const QString &path, const QByteArray &data)
                                     : WholeFileText::tr("%1 is a run file and was not overwritten. Choose another name.");
 }
 
+/// The file that writing to this path changes, because QSaveFile follows links.
+QString resolvedTarget(const QString &path)
+{
+    const QFileInfo info(path);
+    if (info.exists())
+        return info.canonicalFilePath();
+    return info.isSymbolicLink() ? info.symLinkTarget() : info.absoluteFilePath();
+}
+
+Result<> saveTogether(const QList<OutputFile> &outputs, FileAccess access)
+{
+    std::list<QSaveFile> files;
+    for (const auto &[path, data] : outputs) {
+        qCDebug(fileLog) << "writing" << data.size() << "bytes to" << path;
+        QSaveFile &file = files.emplace_back(path);
+        // Unbuffered, because commit() ignores a failure to flush the last bytes.
+        if (!file.open(QIODevice::WriteOnly | QIODevice::Unbuffered))
+            return writeError(path, file.errorString());
+        if (access == FileAccess::Private) // This fails on a file system without permissions, such as FAT.
+            file.setPermissions(QFileDevice::ReadOwner | QFileDevice::WriteOwner);
+        if (const QString cause = writeAndSync(file, data); !cause.isEmpty())
+            return writeError(path, cause);
+    }
+    for (QSaveFile &file : files) {
+        if (!file.commit())
+            return writeError(file.fileName(), file.errorString());
+    }
+    for (const OutputFile &output : outputs)
+        syncFolderOf(resolvedTarget(output.path));
+    return Done{};
+}
+
+/// Adds the folders that were missing to `newFolders`, outermost first.
+Result<> createFoldersFor(const QList<OutputFile> &files, QStringList &newFolders)
+{
+    for (const OutputFile &file : files) {
+        const QFileInfo target(resolvedTarget(file.path));
+        newFolders += missingFoldersOf(target.filePath());
+        if (auto created = createDurableFolder(target.path()); !created)
+            return created;
+    }
+    return Done{};
+}
+
+QList<Error> removeObsoleteFiles(const QStringList &paths)
+{
+    QList<Error> errors;
+    for (const QString &path : paths) {
+        if (QFile file(path); QFileInfo(path).isFile() && !file.remove())
+            errors << Error{ErrorCode::FileNotWritable, path, file.errorString()};
+    }
+    return errors;
+}
+
 } // namespace
 
 Result<> checkReplaceable(const QString &path, const QByteArray &data)
@@ -57,20 +114,37 @@ Result<> writeWhole(const QString &path, const QByteArray &data, FileAccess acce
 {
     if (auto allowed = checkReplaceable(path, data); !allowed)
         return allowed;
-    qCDebug(fileLog) << "writing" << data.size() << "bytes to" << path;
-    QSaveFile file(path);
-    // Unbuffered, because commit() ignores a failure to flush the last bytes.
-    if (!file.open(QIODevice::WriteOnly | QIODevice::Unbuffered))
-        return writeError(path, file.errorString());
-    if (access == FileAccess::Private) // This fails on a file system without permissions, such as FAT.
-        file.setPermissions(QFileDevice::ReadOwner | QFileDevice::WriteOwner);
-    if (const QString cause = writeAndSync(file, data); !cause.isEmpty())
-        return writeError(path, cause);
-    if (!file.commit())
-        return writeError(path, file.errorString());
-    const QFileInfo written(path);
-    syncFolderOf(written.isSymbolicLink() ? written.canonicalFilePath() : path); // QSaveFile replaces a link's target.
-    return Done{};
+    return saveTogether({{path, data}}, access);
+}
+
+QList<Error> refusalsOf(const FileSet &set)
+{
+    QList<Error> errors;
+    QSet<QString> targets;
+    for (const OutputFile &file : set.files) {
+        const QString target = resolvedTarget(file.path);
+        if (const auto allowed = checkReplaceable(file.path, file.data); !allowed)
+            errors << allowed.error();
+        else if (targets.contains(target))
+            errors << Error{ErrorCode::CannotCreate, file.path, WholeFileText::tr("it is a link to another file of this export")};
+        targets << target;
+    }
+    return errors;
+}
+
+QList<Error> writeFiles(const FileSet &set)
+{
+    if (QList<Error> refusals = refusalsOf(set); !refusals.isEmpty())
+        return refusals;
+    QStringList newFolders;
+    Result<> written = set.createsFolders ? createFoldersFor(set.files, newFolders) : Done{};
+    for (qsizetype first = 0; written && first < set.files.size(); first += maxOpenOutputFiles)
+        written = saveTogether(set.files.mid(first, maxOpenOutputFiles), FileAccess::Usual);
+    if (written)
+        return removeObsoleteFiles(set.obsolete);
+    while (!newFolders.isEmpty())
+        QDir().rmdir(newFolders.takeLast());
+    return {written.error()};
 }
 
 void syncFolderOf(const QString &path)

@@ -1,19 +1,16 @@
 #include "support/files/filelock.h"
 
 #include <QDateTime>
-#include <QDeadlineTimer>
 #include <QFile>
 #include <QFileInfo>
 #include <QLockFile>
 #include <QSysInfo>
 #include <QTemporaryFile>
-#include <QThread>
 
 #ifdef Q_OS_UNIX
 #include <cerrno>
 #include <csignal>
 #include <fcntl.h>
-#include <sys/file.h>
 #include <unistd.h>
 #endif
 
@@ -34,67 +31,32 @@ bool isLockOwnerRunning(qint64 processId, const QString &program)
     return QFileInfo(executable).fileName().startsWith(program); // A replaced executable has the suffix " (deleted)".
 }
 
-bool hasNativeLock(const QString &path)
-{
-    QFile file(path);
-    return file.open(QIODevice::ReadOnly) && flock(file.handle(), LOCK_SH | LOCK_NB) != 0 && errno == EWOULDBLOCK;
-}
-
-bool isOldLock(const QLockFile &lock)
+bool removeIfStale(const QLockFile &lock, int staleMs)
 {
     const QFileInfo file(lock.fileName());
-    return file.exists() && qAbs(file.lastModified().msecsTo(QDateTime::currentDateTime())) >= lock.staleLockTime();
-}
-
-/// Without file locks, newer versions of Qt would take over an old lock even if its owner is running.
-bool tryLockOnce(QLockFile &lock)
-{
-    const int staleMs = lock.staleLockTime();
-    if (isOldLock(lock) && !supportsDatabaseLocks(lock.fileName()))
-        lock.setStaleLockTime(0); // The age no longer counts.
-    const bool isLocked = lock.tryLock(0);
-    lock.setStaleLockTime(staleMs);
-    return isLocked;
-}
-
-bool isStaleLock(const QLockFile &lock)
-{
-    const QFileInfo file(lock.fileName());
+    if (!file.isFile())
+        return false;
     qint64 processId = 0;
     QString host, program;
     const bool isLocal = lock.getLockInfo(&processId, &host, &program) && host == QSysInfo::machineHostName();
-    const bool isAbandoned = isLocal ? !isLockOwnerRunning(processId, program) : isOldLock(lock);
-    return isAbandoned && file.isFile() && !hasNativeLock(lock.fileName());
-}
-
-bool removeIfStale(const QLockFile &lock)
-{
-    if (!isStaleLock(lock))
-        return false;
-    // Without this guard, which Qt uses too, a second process could remove the lock that the first has just created.
-    QLockFile guard(lock.fileName() + QStringLiteral(".rmlock"));
-    guard.setStaleLockTime(lock.staleLockTime());
-    return tryLockFile(guard, 0) && isStaleLock(lock) && QFile::remove(lock.fileName());
+    const bool isStale = isLocal ? !isLockOwnerRunning(processId, program)
+                                 : qAbs(file.lastModified().msecsTo(QDateTime::currentDateTime())) >= staleMs;
+    return isStale && QFile::remove(lock.fileName());
 }
 
 } // namespace
 
 bool tryLockFile(QLockFile &lock, int waitMs)
 {
-    constexpr int kPollMs = 50;
-    const QDeadlineTimer deadline(waitMs, Qt::PreciseTimer);
-    for (;;) {
-        const bool isLastAttempt = deadline.hasExpired();
-        if (tryLockOnce(lock))
-            return true;
-        if (lock.error() != QLockFile::LockFailedError)
-            return false;
-        if (removeIfStale(lock))
-            continue;
-        if (isLastAttempt)
-            return false;
-        QThread::msleep(kPollMs);
-    }
+    if (supportsDatabaseLocks(lock.fileName()))
+        return lock.tryLock(waitMs);
+    // Without file locks, Qt 6.4 never removes a stale lock, and newer versions remove an old one whose owner is running.
+    const int staleMs = lock.staleLockTime();
+    lock.setStaleLockTime(0);
+    removeIfStale(lock, staleMs);
+    const bool isLocked = lock.tryLock(waitMs) || (removeIfStale(lock, staleMs) && lock.tryLock(0));
+    lock.setStaleLockTime(staleMs);
+    return isLocked;
 }
 
 bool supportsDatabaseLocks(const QString &path)

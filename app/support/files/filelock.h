@@ -6,8 +6,8 @@ class QLockFile;
 
 namespace retrylab {
 
-/// Like QLockFile::tryLock(), but also removes a stale lock on a file system without file locks, which Qt never does.
-/// A lock is stale if its process has ended. If that is unknown, as for another computer's, staleLockTime() decides.
+/// QLockFile::tryLock(), which also works on a file system without file locks.
+/// There, a lock is stale if its process has ended. If that is unknown, as for another computer's, staleLockTime() decides.
 bool tryLockFile(QLockFile &lock, int waitMs);
 
 /// False if SQLite cannot lock a database at this path, because its file system has no file locks. SQLite itself reports that

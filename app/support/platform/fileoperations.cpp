@@ -2,15 +2,14 @@
 
 #include "support/platform/nativepath.h"
 
+#include <QFile>
+
 #include <cerrno>
-#include <cstdio>
 #include <string>
 
 #ifdef Q_OS_WIN
 #include <windows.h>
 #else
-#include <fcntl.h>
-#include <sys/resource.h>
 #include <sys/stat.h>
 #include <unistd.h>
 #endif
@@ -19,12 +18,6 @@ namespace retrylab {
 
 // Without an argument, qt_error_string() describes errno, or GetLastError() on Windows.
 #ifdef Q_OS_WIN
-
-QString renameFile(const QString &from, const QString &to)
-{
-    const std::wstring source = nativePath(from).toStdWString(), target = nativePath(to).toStdWString();
-    return MoveFileExW(source.c_str(), target.c_str(), MOVEFILE_REPLACE_EXISTING) ? QString() : qt_error_string();
-}
 
 QString createDirectory(const QString &path, FolderAccess)
 {
@@ -35,12 +28,6 @@ QString createDirectory(const QString &path, FolderAccess)
 void makePrivate(const QString &) {}
 
 #else
-
-QString renameFile(const QString &from, const QString &to)
-{
-    const QByteArray source = QFile::encodeName(from), target = QFile::encodeName(to);
-    return std::rename(source.constData(), target.constData()) == 0 ? QString() : qt_error_string();
-}
 
 QString createDirectory(const QString &path, FolderAccess access)
 {
@@ -73,44 +60,5 @@ QString writeAndSync(QFileDevice &file, QByteArrayView data)
 #endif
     return {};
 }
-
-#ifdef O_TMPFILE
-
-std::unique_ptr<QFile> openUnnamedFile(const QString &folder)
-{
-    if (access("/proc/self/fd", F_OK) != 0) // nameFile() needs it.
-        return nullptr;
-    const int descriptor = open(QFile::encodeName(folder).constData(), O_TMPFILE | O_WRONLY | O_CLOEXEC, 0666);
-    if (descriptor < 0)
-        return nullptr;
-    auto file = std::make_unique<QFile>();
-    rlimit limit{};
-    const bool hasRoom = getrlimit(RLIMIT_NOFILE, &limit) == 0 && rlim_t(descriptor) < limit.rlim_cur / 2;
-    if (hasRoom && file->open(descriptor, QIODevice::WriteOnly | QIODevice::Unbuffered, QFile::AutoCloseHandle))
-        return file;
-    close(descriptor);
-    return nullptr;
-}
-
-QString nameFile(const QFile &unnamed, const QString &path)
-{
-    const QByteArray from = "/proc/self/fd/" + QByteArray::number(unnamed.handle()), to = QFile::encodeName(path);
-    return linkat(AT_FDCWD, from.constData(), AT_FDCWD, to.constData(), AT_SYMLINK_FOLLOW) == 0 ? QString()
-                                                                                                : qt_error_string(errno);
-}
-
-#else
-
-std::unique_ptr<QFile> openUnnamedFile(const QString &)
-{
-    return nullptr;
-}
-
-QString nameFile(const QFile &, const QString &)
-{
-    return QStringLiteral("not supported");
-}
-
-#endif
 
 } // namespace retrylab

@@ -1,15 +1,11 @@
 #pragma once
 
 #include <QByteArrayView>
-#include <QFile>
-
-#include <memory>
+#include <QFileDevice>
 
 // Operations that Qt lacks, or whose errors it does not report. Each string is the system's error message, or empty on success.
 namespace retrylab {
 
-/// Replaces the target, and never falls back to copying.
-QString renameFile(const QString &from, const QString &to);
 /// On Windows, a folder always inherits the permissions of its parent, which are private in the user's profile.
 enum class FolderAccess { Usual, Private };
 QString createDirectory(const QString &path, FolderAccess access = FolderAccess::Usual);
@@ -18,10 +14,5 @@ void makePrivate(const QString &folder);
 /// For a file opened unbuffered. Network file systems may report a full disk only when the file is synced.
 /// On Windows it does not sync; QSaveFile::commit() does.
 QString writeAndSync(QFileDevice &file, QByteArrayView data);
-
-/// A new file that disappears with the process unless nameFile() is called. Null if O_TMPFILE is not supported there,
-/// or if half of the allowed file descriptors are in use.
-std::unique_ptr<QFile> openUnnamedFile(const QString &folder);
-QString nameFile(const QFile &unnamed, const QString &path);
 
 } // namespace retrylab

@@ -1,3 +1,6 @@
+#include "classroom/grading/suppliedprogram.h"
+#include "handlers/stages/newprogram.h"
+#include "support/classfolder.h"
 #include "support/labtest.h"
 #include "support/stagesolution.h"
 #include "support/terminal.h"
@@ -67,6 +70,16 @@ private Q_SLOTS:
         QCOMPARE(retrylabRun({"test", starter, "--assignment", "outbox"}).code, 3);
         QCOMPARE(retrylabRun({"test", write("client.py", "def send(:\n")}).code, 3);
         QCOMPARE(retrylabRun({"test", m_folder.filePath("missing.py")}).code, 2);
+    }
+
+    void aStarterWithTheCommentOfVersion13IsUntouched()
+    {
+        for (const QString &language : programLanguages()) {
+            const QByteArray current = programTemplate("starter." + programSuffix(language));
+            const QByteArray released = QByteArray(current).replace("attack --program", "attack --strict-durability --program");
+            QVERIFY(!current.contains("--strict-durability") && released != current);
+            QCOMPARE(suppliedProgramIn(released, handlerAssignment()), SuppliedProgram::Starter);
+        }
     }
 };
 

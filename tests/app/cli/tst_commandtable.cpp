@@ -69,7 +69,7 @@ private Q_SLOTS:
         for (const CommandSpec &command : commandTable()) {
             QStringList spellings;
             for (const Option &option : command.options)
-                spellings << (option.isListed() || option.name != "help" ? option.spellings() : QStringList());
+                spellings << option.spellings();
             QVERIFY2(spellings.removeDuplicates() == 0, qPrintable(command.name));
         }
     }
@@ -130,56 +130,33 @@ private Q_SLOTS:
         }
     }
 
-    /// Scripts rely on these. Never remove one.
-    void releasedOptionsAreAccepted_data()
+    void anOptionThatIsNotListedIsAnError()
     {
-        QTest::addColumn<QString>("options");
-        const QString chaos = "format journal synchronous scope rid payload receiver-recognises retry-as timeout backoff jitter "
-                              "seed lock-wait relays ";
-        const QString search = chaos + "service keep tries first-try-delay ", run = search + "expect ";
-        const QString lessons = "format what hide-names lessons ",
-                      figure = "o output theme width scale parts title caption unmasked ";
-        QTest::newRow("window") << "theme design kill picture size lessons first-paint version v";
-        QTest::newRow("designs") << "format";
-        QTest::newRow("run submit") << run;
-        QTest::newRow("run race") << run + "save-run messages workers clients requests-each own-scopes design schedule";
-        QTest::newRow("run retention") << run + "keep-files retry-window at policy";
-        QTest::newRow("run reconcile") << run + "design kill";
-        QTest::newRow("run kill-points") << run + "case save-run";
-        QTest::newRow("page kill-points") << run + "case save-run o output";
-        QTest::newRow("check") << run + "kill inside retry-design save-run";
-        QTest::newRow("page check") << run + "kill inside retry-design save-run o output";
-        QTest::newRow("schedules") << search + "save-run messages workers kills all max-runs";
-        QTest::newRow("page schedules") << search + "save-run messages workers kills all max-runs o output";
-        QTest::newRow("page") << "o output";
-        QTest::newRow("attack") << search + "save-run messages";
-        QTest::newRow("attack --program") << "power-cut format journal scope rid payload";
-        QTest::newRow("attack --new-program") << run + "program power-cut save-run messages";
-        QTest::newRow("chaos") << chaos + "design kills messages clients";
-        QTest::newRow("code") << "kill language o output";
-        for (const char *name : {"powercut", "powercut --operations"})
-            QTest::newRow(name) << "journal synchronous transactions checkpoint cut states seed format keep-state";
-        QTest::newRow("powercut --table") << "states seed format";
-        for (const char *name : {"lessons list", "lessons new", "lessons check"})
-            QTest::newRow(name) << lessons;
-        QTest::newRow("lessons collect") << lessons + "bom";
-        for (const char *name :
-             {"figure kill-points", "figure compare", "figure schedules", "figure retention", "figure powercut-table"})
-            QTest::newRow(name) << figure;
-        QTest::newRow("figure check") << figure + "kill";
+        QStringList spellings{"--yes", "--help-all", "-?"};
+        for (const CommandSpec &command : commandTable()) {
+            for (const Option &option : command.options)
+                spellings << option.spellings();
+        }
+        spellings.removeDuplicates();
+        for (const char *typed : {"lessons check", "powercut --operations", "attack --new-program c a.c", "grade class"}) {
+            const CommandSpec command = Invocation(words(typed)).command();
+            for (const QString &spelling : std::as_const(spellings)) {
+                if (!helpText(command).contains(QRegularExpression(" " + QRegularExpression::escape(spelling) + "[ ,\n]")))
+                    QVERIFY2(Invocation(words(typed) << spelling).error().contains(spelling),
+                             qPrintable(typed + (' ' + spelling)));
+            }
+        }
     }
-    void releasedOptionsAreAccepted()
+
+    void theRestLacksOnlyTheWordsOfTheCommand()
     {
-        QFETCH(QString, options);
-        const CommandSpec command = Invocation(words(QTest::currentDataTag())).command();
-        QCOMPARE(command.name, QTest::currentDataTag());
-        for (const QString &name : (options + " lang help h help-all").split(' ', Qt::SkipEmptyParts))
-            QVERIFY2(command.findNamed(name), qPrintable(name));
+        QCOMPARE(Invocation(words("--title figure figure -o check check check")).rest(), words("--title figure -o check check"));
+        QCOMPARE(Invocation(words("window -style fusion")).rest(), words("-style fusion"));
     }
 
     void syntaxOfValues()
     {
-        for (const char *output : {"-o a=b", "-oa=b", "-o=a=b", "--output a=b", "--output=a=b", "-o first -o a=b"})
+        for (const char *output : {"-o a=b", "-o=a=b", "--output a=b", "--output=a=b", "--output first -o a=b"})
             QCOMPARE(Invocation(words("code one-commit") + words(output)).value(u"output"), "a=b");
         QCOMPARE(Invocation(words("check -- --help")).value(u"design"), "--help");
         QCOMPARE(Invocation(words("run retention --keep 2h")).value(u"keep-records"), "2h");
@@ -201,9 +178,9 @@ private Q_SLOTS:
                 QVERIFY(command.isGroup() || text.endsWith(command.example));
                 for (const Option &option : command.options) {
                     const bool isShown = help.contains(QRegularExpression("\n  (\\w+, )?--" + option.name + "[ ,\n]"));
-                    if (option.isNamed() && option.name != "help")
-                        QVERIFY2(isShown == option.isListed(), qPrintable(command.name + ' ' + option.name));
-                    if (!option.isListed() || language != "en")
+                    QVERIFY2(isShown == option.isNamed(), qPrintable(command.name + ' ' + option.name));
+                    QCOMPARE(option.valueName.isEmpty(), !option.takesValue());
+                    if (language != "en")
                         continue;
                     QVERIFY(option.defaultValue.isEmpty() || text.contains("Default: " + option.defaultValue + '.'));
                     QVERIFY(text.contains(option.choices.join(", ")));
@@ -218,7 +195,7 @@ private Q_SLOTS:
     {
         const QString help = retrylabRun(words("run race --help")).out;
         QVERIFY(help.startsWith("Usage: retrylab run race [options] [DESIGN]"));
-        for (const char *typed : {"help run race", "run race --help-all", "-h run race", "run race --tries 0 -h"}) {
+        for (const char *typed : {"help run race", "run race -h", "-h run race", "run race --tries 0 -h"}) {
             const Ended ended = retrylabRun(words(typed));
             QCOMPARE(ended.code, 0);
             QCOMPARE(ended.out, help);
@@ -268,7 +245,6 @@ private Q_SLOTS:
                      qPrintable(command.name));
         }
         QVERIFY(all.out.contains("set-value-version") && all.out.contains("--version"));
-        QCOMPARE(retrylabRun({"--help-all"}).out, all.out);
         QCOMPARE(retrylabRun(words("help schedules --all")).out, retrylabRun(words("help schedules")).out);
     }
 
@@ -285,7 +261,7 @@ private Q_SLOTS:
         QTest::newRow("check one-comit") << "did you mean “one-commit”?";
         QTest::newRow("check outbox --retry-design one-comit") << "did you mean “one-commit”?";
         QTest::newRow("check one-commit --formt csv") << "did you mean “--format”?";
-        QTest::newRow("check one-commit -format csv") << "did you mean “--format”?";
+        QTest::newRow("check one-commit -formt csv") << "did you mean “--format”?";
         QTest::newRow("check one-commit --format jsno") << "did you mean “json”?";
         QTest::newRow("--verison") << "did you mean “--version”?";
         QTest::newRow("dance") << "unknown command “dance”; see retrylab --help";
@@ -294,6 +270,14 @@ private Q_SLOTS:
         QTest::newRow("attack one-commit --expect 1,1") << "attack does not support --expect";
         QTest::newRow("attack --program python3 submit.py") << "put quotes around";
         QTest::newRow("schedules one-commit --all=yes") << "does not take a value";
+        QTest::newRow("check one-commit --tries 2 --tries") << "--tries requires N";
+        QTest::newRow("check one-commit --tries --lang=ko") << "expected an integer";
+        QTest::newRow("--lang ko check one-commit --tries") << "--tries에 필요한 인수가 없습니다: N";
+        QTest::newRow("code one-commit -onever.py") << "unknown option “-onever.py”";
+        QTest::newRow("lessons list --hide-names") << "lessons list does not support --hide-names";
+        QTest::newRow("run submit --relays 2") << "run submit does not support --relays";
+        QTest::newRow("run reconcile --relays 2") << "run reconcile does not support --relays";
+        QTest::newRow("grade class --yes") << "unknown option “--yes”";
         QTest::newRow("code one-commit") << "requires -o FILE";
         QTest::newRow("code one-commit -o never.c") << "only Python";
     }
@@ -314,14 +298,6 @@ private Q_SLOTS:
         QCOMPARE(closestWord("CHAOS", known), "chaos");
         for (const QString &word : {QString(), QString("c"), QString("dance"), QString(100'000, 'c')})
             QCOMPARE(closestWord(word, known), "");
-    }
-
-    void optionWithoutEffectIsAcceptedWithAWarning()
-    {
-        const Ended ended = retrylabRun(words("lessons list --hide-names"));
-        QCOMPARE(ended.code, 0);
-        QCOMPARE(ended.out, retrylabRun(words("lessons list")).out);
-        QCOMPARE(ended.err.trimmed(), "retrylab: warning: --hide-names has no effect on lessons list");
     }
 
     void completion_data()

@@ -1,8 +1,8 @@
-// An export is all or nothing, and a failed one names its cause.
+// An export that cannot be written changes nothing, and names the cause.
 #include "course/lessons/lessonreader.h"
 #include "export/runfile/runfile.h"
 #include "support/disktrouble.h"
-#include "support/files/fileset.h"
+#include "support/files/atomicwrite.h"
 #include "support/foldercontents.h"
 #include "support/labtest.h"
 #include "support/ordinaryuser.h"
@@ -65,36 +65,49 @@ private Q_SLOTS:
 
     void setMayHaveMoreFilesThanDescriptors()
     {
+        constexpr int kFiles = maxOpenOutputFiles + 40;
         FileSet set;
-        for (int i = 0; i < 40; ++i)
+        for (int i = 0; i < kFiles; ++i)
             set.files.append({out(QString::number(i)), QByteArray::number(i)});
         rlimit usual{};
         getrlimit(RLIMIT_NOFILE, &usual);
-        const rlimit few{rlim_t(QDir("/proc/self/fd").count()) + 30, usual.rlim_max};
+        const rlimit few{rlim_t(QDir("/proc/self/fd").count() + maxOpenOutputFiles + 10), usual.rlim_max};
         setrlimit(RLIMIT_NOFILE, &few);
         const QList<Error> errors = writeFiles(set);
         setrlimit(RLIMIT_NOFILE, &usual);
         QVERIFY2(errors.isEmpty(), qPrintable(errors.value(0).text()));
-        QCOMPARE(written().size(), 40);
-        QCOMPARE(written()["39"], "39");
+        QCOMPARE(written().size(), kFiles);
+        QCOMPARE(written()[QString::number(kFiles - 1)], QByteArray::number(kFiles - 1));
     }
 
-    void failedRenameRestoresEverything()
+    void failedWriteOfTheLastFileChangesNothing()
     {
         QCOMPARE(chmod(qPrintable(m_folder->path()), 0777), 0);
         const OrdinaryUser user;
         QVERIFY(QDir().mkdir(out("locked")));
-        const FileSet set{{{stored::write(out("a"), "old"), "new"}, {out("new/b"), "new"}},
-                          {stored::write(out("stale"), "old"), stored::write(out("locked/stale"), "old")},
+        const FileSet set{{{stored::write(out("a"), "old"), "new"}, {out("new/er/b"), "new"}, {out("locked/c"), "new"}},
+                          {stored::write(out("stale"), "old")},
                           true};
         const FolderContents before = written();
         QCOMPARE(chmod(qPrintable(out("locked")), 0555), 0);
         const QList<Error> errors = writeFiles(set);
+        QCOMPARE(errors.size(), 1);
+        QVERIFY2(errors[0].text().contains("locked/c") && errors[0].text().contains("read-only"), qPrintable(errors[0].text()));
+        QCOMPARE(written(), before);
+    }
+
+    void failedRemovalIsReported()
+    {
+        QCOMPARE(chmod(qPrintable(m_folder->path()), 0777), 0);
+        const OrdinaryUser user;
+        QVERIFY(QDir().mkdir(out("locked")));
+        const FileSet set{{{out("a"), "new"}}, {stored::write(out("locked/stale"), "old")}};
+        QCOMPARE(chmod(qPrintable(out("locked")), 0555), 0);
+        const QList<Error> errors = writeFiles(set);
         QCOMPARE(chmod(qPrintable(out("locked")), 0755), 0);
         QCOMPARE(errors.size(), 1);
-        QVERIFY2(errors[0].text().contains("locked/stale") && errors[0].text().contains("read-only"),
-                 qPrintable(errors[0].text()));
-        QCOMPARE(written(), before);
+        QVERIFY2(errors[0].text().contains("locked/stale"), qPrintable(errors[0].text()));
+        QCOMPARE(written(), (FolderContents{{"a", "new"}, {"locked", "folder"}, {"locked/stale", "old"}}));
     }
 
     void everyTargetThatCannotBeReplacedIsReported()
@@ -129,10 +142,12 @@ private Q_SLOTS:
 
     void runFileIsNotWrittenWithoutItsPage()
     {
-        const Ended ended = retrylabRun({"page", "check", "one-commit", "--kill", "0", "--save-run", out("a.retrylab"), "-o",
-                                         out(QString(300, 'x') + ".html")});
+        QVERIFY(QFile::link(out("missing/a.html"), out("a.html")));
+        const FolderContents before = written();
+        const Ended ended = retrylabRun(
+            {"page", "check", "one-commit", "--kill", "0", "--save-run", out("a.retrylab"), "-o", out("a.html")});
         QCOMPARE(ended.code, 3);
-        QCOMPARE(written(), FolderContents());
+        QCOMPARE(written(), before);
     }
 
     void missingCharactersLeaveNoFolderAndNameEveryRun()
@@ -188,8 +203,8 @@ private Q_SLOTS:
             }
             if (written() == FolderContents{{"run-01.svg", "old"}})
                 return;
-            QCOMPARE(written().size(), 6);
-            QVERIFY(!written().values().contains("old"));
+            for (const QByteArray &figure : written())
+                QVERIFY(figure == "old" || figure.trimmed().endsWith("</svg>"));
         }
         QFAIL("the export was never interrupted");
     }

@@ -186,7 +186,7 @@ private Q_SLOTS:
     void withoutLandlockTheTeacherMustAgree()
     {
         write("class/ada.py", markerStatement(path("marker")) + "import sys; sys.exit(f'error: {os.environ}')");
-        const Ended refused = run(grading({"--yes"}), kNoLandlock);
+        const Ended refused = run(grading({}), kNoLandlock);
         QVERIFY2(refused.code == 2 && refused.err.contains("add --unconfined"), qPrintable(refused.err));
         QVERIFY(!QFile::exists(path("marker")) && !QFile::exists(path("pages")));
         QCOMPARE(run(grading({"--unconfined"}), kNoLandlock).code, 0);

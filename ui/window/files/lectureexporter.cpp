@@ -6,7 +6,7 @@
 #include "export/lecturefiles.h"
 #include "session/backgroundtask.h"
 #include "support/base/errorhistory.h"
-#include "support/files/fileset.h"
+#include "support/files/atomicwrite.h"
 #include "support/i18n/language.h"
 #include "window/files/replacequestion.h"
 

@@ -134,7 +134,7 @@ class TestRoutes : public QObject
         for (const ExperimentField &field : experimentFields()) {
             const QString option = QString::fromUtf16(field.option), value = field.text(drawn);
             const auto *known = check.findNamed(option);
-            if (!known || !known->isListed() || value == field.text(accepted))
+            if (!known || value == field.text(accepted))
                 continue;
             QVERIFY(field.setText(accepted, value));
             arguments << "--" + option + (field.isFlag() ? QString() : QString(u'=' + value));
