@@ -420,26 +420,6 @@ private Q_SLOTS:
         VERIFY_NONE(released::differences(raw, released::readObject(copy), {{"format"}}));
     }
 
-    /// Version 1.2 would take an unknown warning in a version that it knows for damage.
-    void onlyANewWarningNeedsTheNewVersions()
-    {
-        auto progress = Progress::load(copyOf(m_files + "/progress/v7-1.2.json"));
-        QVERIFY(progress);
-        const auto versions = [&progress] {
-            const HandIn handIn{.name = "Ann",
-                                .at = timeOf("2027-01-05T09:00:00Z"),
-                                .program = {},
-                                .sqlite = {},
-                                .progress = *progress,
-                                .sums = {}};
-            return std::pair(QJsonDocument::fromJson(progress->toJson())["format"].toInt(),
-                             QJsonDocument::fromJson(handIn.toJson())["version"].toInt());
-        };
-        QCOMPARE(versions(), std::pair(7, 6));
-        progress->handlers["client"].warnings["client"] << ProgramWarning::WallClockDeadline;
-        QCOMPARE(versions(), std::pair(8, 7));
-    }
-
     void handIns_data() { addRows("Hand-in"); }
     void handIns()
     {
@@ -457,7 +437,8 @@ private Q_SLOTS:
         QVERIFY(handIn->progress == rawProgress(raw));
         for (const QJsonValue lesson : raw["lessons"].toArray())
             QCOMPARE(handIn->promotedLessons.contains(lesson["lesson"].toString()), lesson["core"].toBool());
-        VERIFY_NONE(released::differences(raw, QJsonDocument::fromJson(handIn->toJson()).object()));
+        VERIFY_NONE(released::differences(raw, QJsonDocument::fromJson(handIn->toJson()).object(), {{"version", "sum"}}));
+        QCOMPARE(*HandIn::fromJson(handIn->toJson(), path), *handIn);
     }
 
     /// The folder names are hashes, so this also checks that the grades are still found.

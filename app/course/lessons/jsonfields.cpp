@@ -14,26 +14,6 @@
 
 namespace retrylab {
 
-namespace {
-
-/// A fast path for the form that the app writes: a class's hand-ins contain tens of thousands. Invalid for any other form.
-QDateTime canonicalUtcTime(QStringView text)
-{
-    constexpr QStringView form = u"0000-00-00T00:00:00Z";
-    const auto fits = [](QChar c, QChar expected) { return expected == u'0' ? c >= u'0' && c <= u'9' : c == expected; };
-    if (!std::equal(text.begin(), text.end(), form.begin(), form.end(), fits))
-        return {};
-    const auto digits = [text](int at) { return 10 * text[at].digitValue() + text[at + 1].digitValue(); };
-    const QDate date(100 * digits(0) + digits(2), digits(5), digits(8));
-    const QTime time(digits(11), digits(14), digits(17));
-    if (!date.isValid() || !time.isValid())
-        return {};
-    static const QDateTime epoch = QDateTime::fromSecsSinceEpoch(0).toUTC();
-    return epoch.addMSecs(epoch.date().daysTo(date) * 86'400'000 + time.msecsSinceStartOfDay());
-}
-
-} // namespace
-
 void JsonProblems::refuse(const QString &place, const QString &why)
 {
     const QString reason = inOneLine(why, 1000); // What the file says may be in it.
@@ -109,18 +89,6 @@ bool JsonFields::flag(const char16_t *key)
     if (!found.isUndefined() && !found.isBool())
         refuse(key, LessonText::tr("expected true or false"));
     return found.toBool();
-}
-
-QDateTime JsonFields::time(const char16_t *key)
-{
-    const QString given = text(key);
-    if (QDateTime utc = canonicalUtcTime(given); utc.isValid())
-        return utc;
-    const QString written = QDateTime::fromString(given, Qt::ISODate).toUTC().toString(Qt::ISODate);
-    const QDateTime found = QDateTime::fromString(written, Qt::ISODate);
-    if (!found.isValid())
-        refuse(key, LessonText::tr("expected a timestamp such as 2026-01-31T12:00:00Z"));
-    return found;
 }
 
 QList<std::pair<QJsonValue, QString>> JsonFields::list(const char16_t *key, qsizetype longest)

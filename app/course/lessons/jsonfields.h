@@ -3,7 +3,6 @@
 #include "model/experiment/experiment.h"
 #include "support/base/error.h"
 
-#include <QDateTime>
 #include <QJsonArray>
 #include <QJsonObject>
 #include <QSet>
@@ -41,8 +40,6 @@ public:
     qint64 number(const char16_t *key, qint64 low, qint64 high, qint64 otherwise);
     int number(const char16_t *key, limits::Range range, int otherwise) { return int(number(key, range.low, range.high, otherwise)); }
     bool flag(const char16_t *key);
-    /// In UTC and to the second, as it is written again. Must be there.
-    QDateTime time(const char16_t *key);
     QJsonValue value(const char16_t *key);
     /// Its elements, each with its place.
     QList<std::pair<QJsonValue, QString>> list(const char16_t *key, qsizetype longest);

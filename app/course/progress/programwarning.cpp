@@ -84,7 +84,7 @@ QString warningId(ProgramWarning warning)
     return QString::fromLatin1(kWarningRows.at(std::size_t(warning)).id);
 }
 
-std::optional<ProgramWarning> warningWithId(const QString &id)
+std::optional<ProgramWarning> warningWithId(QStringView id)
 {
     for (std::size_t i = 0; i < kWarningRows.size(); ++i) {
         if (id == QLatin1String(kWarningRows.at(i).id))

@@ -33,7 +33,7 @@ using StageWarnings = QMap<QString, QList<ProgramWarning>>;
 
 /// Not translated. It appears in JSON output, progress files and hand-ins.
 QString warningId(ProgramWarning warning);
-std::optional<ProgramWarning> warningWithId(const QString &id);
+std::optional<ProgramWarning> warningWithId(QStringView id);
 /// A few words, in the current language.
 QString warningName(ProgramWarning warning);
 /// What was seen, why it matters and what to do, in the current language.

@@ -5,20 +5,15 @@
 #include "course/progress/savedhandler.h"
 
 #include <QDateTime>
-#include <QJsonArray>
 
 namespace retrylab {
 
-class JsonFields;
-
-/// 2 added "first"; 3 added "drafts" and "written"; 4 added "activity"; 5 added "handler"; 6 added the other
-/// assignments; 7 added warnings; 8 added the warning "wall-clock-deadline". The last four are written only when they are needed.
-inline constexpr int kProgressFormat = 8, kProgressFormatWithWarnings = 7, kProgressFormatWithAssignments = 6,
-                     kProgressFormatWithHandler = 5;
+inline constexpr int kProgressFormat = 8;
 inline constexpr qint64 kMaxProgressBytes = 10'000'000;
 inline constexpr qsizetype kMaxProgressLessons = 2'000, kMaxAnswersPerLesson = 100;
 /// In UTF-16 code units. Longer answers are truncated when they are recorded.
 inline constexpr qsizetype kMaxAnswerLength = 10'000;
+inline constexpr int kMaxStoredHints = 100, kMaxStoredAttempts = 1'000'000;
 
 /// The content of an answer field, saved as it is entered.
 struct AnswerDraft
@@ -76,10 +71,6 @@ struct Progress
     /// What the answer field shows when the lesson is opened.
     AnswerDraft entered(const QString &lesson, const Question &question) const;
     Progress ofLesson(const QString &lesson) const;
-
-    /// Without their frame, for files of other kinds: what stands in "lessons".
-    QJsonArray toArray() const;
-    static Progress fromLessonsOf(JsonFields &fields);
 
     QByteArray toJson() const;
     /// path is named in errors.

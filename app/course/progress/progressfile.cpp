@@ -1,6 +1,5 @@
 #include "course/progress/progressfile.h"
 
-#include "course/progress/progressrecovery.h"
 #include "support/files/atomicwrite.h"
 #include "support/files/damagedfile.h"
 #include "support/files/filelock.h"
@@ -11,6 +10,7 @@
 #include <QFile>
 #include <QFileInfo>
 #include <QLockFile>
+#include <QRegularExpression>
 
 #include <algorithm>
 #include <utility>
@@ -34,13 +34,46 @@ Error progressLockError(const QLockFile &lock, const QString &path)
     return {ErrorCode::BadArgument, text.arg(QDir::toNativeSeparators(path)), cause};
 }
 
-/// `keptAs` is empty if the damaged file is still in place.
-Error progressDamageReport(const ProgressDamage &damage, const QString &keptAs)
+/// Reads only the version, which comes first, because the rest may be beyond what this release can parse.
+bool isNewerProgressFile(const QString &path)
 {
-    QString text = LessonText::tr("Your progress file was damaged.") + u' ' + damage.text();
+    constexpr qint64 headBytes = 200;
+    static const QRegularExpression format(QStringLiteral(R"("format":\s*(\d+))"));
+    QFile file(path);
+    if (!QFileInfo(path).isFile() || !file.open(QIODevice::ReadOnly))
+        return false;
+    return format.match(QString::fromLatin1(file.read(headBytes))).captured(1).toInt() > kProgressFormat;
+}
+
+Result<Progress> loadUnlessNewer(const QString &path)
+{
+    return isNewerProgressFile(path) ? Error{ErrorCode::NewerLabFile, path, {}} : Progress::load(path);
+}
+
+bool isDamagedProgress(const Result<Progress> &read)
+{
+    return !read && read.error().code == ErrorCode::BadArgument;
+}
+
+/// The caller holds the lock, so that no window replaces the backup with older progress.
+Result<> backUpProgress(const Progress &progress, const QString &path)
+{
+    const QString backup = backupPathOf(path);
+    if (isNewerProgressFile(backup)) {
+        if (const auto kept = keepOriginal(backup, u"newer"); !kept)
+            return kept.error();
+    }
+    return writeWhole(backup, progress.toJson());
+}
+
+/// `keptAs` is empty if the damaged file is still in place.
+Error progressDamageReport(const Error &reason, bool hasBackup, const QString &keptAs)
+{
+    QString text = hasBackup ? LessonText::tr("Your progress file was damaged, so its backup was loaded.")
+                             : LessonText::tr("Your progress file was damaged and has no intact backup. Answers may be missing.");
     if (!keptAs.isEmpty())
         text += u' ' + LessonText::tr("The damaged original is kept as %1.").arg(QDir::toNativeSeparators(keptAs));
-    return {ErrorCode::BadArgument, text, damage.reason.text()};
+    return {ErrorCode::BadArgument, text, reason.text()};
 }
 
 std::optional<Error> joinedProgressErrors(const QList<Error> &errors)
@@ -71,16 +104,27 @@ ProgressFile::State ProgressFile::sync(const QList<ProgressEdit> &edits)
     if (m_unsaved.isEmpty()) { // The file is replaced atomically, so reading needs no lock.
         if (!QFileInfo::exists(m_path))
             return {m_saved, m_saved, false, std::nullopt, std::nullopt};
-        if (const auto read = recoverProgress(m_path); read && !read->damage) {
-            m_saved = m_lastGood = read->progress;
-            if (!m_hasTriedBackup) // An older release may have written the file. Reading works without a copy.
-                static_cast<void>(backUp());
+        if (const auto read = Progress::load(m_path)) {
+            m_saved = *read;
+            if (!std::exchange(m_hasTriedBackup, true))
+                refreshBackup();
             return {m_saved, m_saved, false, std::nullopt, std::nullopt};
         }
     }
     std::optional<Error> damage;
     const QList<Error> errors = readAndWrite(damage);
     return {withUnsavedEdits(), m_saved, !m_unsaved.isEmpty(), joinedProgressErrors(errors), damage};
+}
+
+/// The file may have been copied here, or saved by a process that was killed before it wrote the backup.
+void ProgressFile::refreshBackup() const
+{
+    QLockFile lock(m_path + QStringLiteral(".lock"));
+    lock.setStaleLockTime(kStaleProgressLockMs);
+    if (!lock.tryLock(0))
+        return;
+    if (const auto read = Progress::load(m_path))
+        static_cast<void>(backUpProgress(*read, m_path)); // Reading works without a backup.
 }
 
 QList<Error> ProgressFile::readAndWrite(std::optional<Error> &damage)
@@ -92,28 +136,36 @@ QList<Error> ProgressFile::readAndWrite(std::optional<Error> &damage)
     if (!tryLockFile(lock, m_lockWaitMs))
         errors << progressLockError(lock, m_path);
 
-    // A deleted file is rebuilt from memory.
-    const auto read = QFileInfo::exists(m_path) ? recoverProgress(m_path, m_lastGood) : RecoveredProgress{m_saved, std::nullopt};
+    // A deleted file is rebuilt from memory, and so is a damaged one without an intact backup.
+    const auto file = QFileInfo::exists(m_path) ? loadUnlessNewer(m_path) : m_saved;
+    const QString backup = backupPathOf(m_path);
+    const bool usesBackup = isDamagedProgress(file) && QFileInfo::exists(backup);
+    const auto read = usesBackup ? loadUnlessNewer(backup) : file;
+    const bool isUnreadable = !read && !isDamagedProgress(read);
     if (read)
-        m_saved = read->progress;
-    else if (std::none_of(m_unsaved.cbegin(), m_unsaved.cend(), std::mem_fn(&ProgressEdit::discardsFile)))
+        m_saved = *read;
+    else if (isUnreadable && std::none_of(m_unsaved.cbegin(), m_unsaved.cend(), std::mem_fn(&ProgressEdit::discardsFile)))
         errors << read.error();
 
-    const std::optional<ProgressDamage> found = read ? read->damage : std::nullopt;
     QString keptAs;
     if (errors.isEmpty()) {
-        const bool isNewer = !read && read.error().code == ErrorCode::NewerLabFile;
-        if (const auto kept = write(found ? QStringView(u"damaged") : isNewer ? QStringView(u"newer") : QStringView()); !kept)
+        if (usesBackup && isDamagedProgress(read)) // It may have answers that the file has lost.
+            QFile::rename(backup, unusedPathBeside(backup, u"damaged"));
+        const bool isNewer = !file && file.error().code == ErrorCode::NewerLabFile;
+        if (const auto kept = write(isDamagedProgress(file) ? QStringView(u"damaged")
+                                    : isNewer               ? QStringView(u"newer")
+                                                            : QStringView());
+            !kept)
             errors << kept.error();
         else
             keptAs = *kept;
     }
     if (errors.isEmpty()) {
-        if (const auto backedUp = backUp(); !backedUp)
+        if (const auto backedUp = backUpProgress(m_saved, m_path); !backedUp)
             errors << backedUp.error();
     }
-    if (found)
-        damage = progressDamageReport(*found, keptAs);
+    if (isDamagedProgress(file) && !isUnreadable)
+        damage = progressDamageReport(file.error(), bool(read), keptAs);
     return errors;
 }
 
@@ -129,20 +181,9 @@ Result<QString> ProgressFile::write(QStringView originalLabel)
             QFile::remove(*kept);
         return saved.error();
     }
-    m_saved = m_lastGood = merged;
+    m_saved = merged;
     m_unsaved.clear();
     return kept;
-}
-
-Result<> ProgressFile::backUp()
-{
-    const QString path = backupPathOf(m_path);
-    m_hasTriedBackup = true;
-    if (isNewerProgressFile(path)) {
-        if (const auto kept = keepOriginal(path, u"newer"); !kept)
-            return kept.error();
-    }
-    return writeWhole(path, m_saved.toJson());
 }
 
 Progress ProgressFile::withUnsavedEdits() const

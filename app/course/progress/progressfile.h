@@ -30,25 +30,24 @@ public:
         Progress saved;
         bool hasUnsavedEdits = false;
         std::optional<Error> error;
-        std::optional<Error> damage; ///< The file was damaged. Says what was recovered and what was lost.
+        std::optional<Error> damage; ///< The file was damaged. Says where it is kept, and whether its backup was loaded.
     };
 
     explicit ProgressFile(QString path, int lockWaitMs = 5'000);
 
     /// Locks the file, reads it, applies the edits and writes it back. Edits that cannot be saved are retried by the
-    /// next call. Keeps a last good copy, and repairs a damaged file. Blocks on the disk and on the lock.
+    /// next call. Keeps a backup, which replaces a damaged file; that file is kept aside. Blocks on the disk and on the lock.
     State sync(const QList<ProgressEdit> &edits = {});
 
 private:
+    void refreshBackup() const;
     QList<Error> readAndWrite(std::optional<Error> &damage);
     Result<QString> write(QStringView originalLabel);
-    Result<> backUp();
     Progress withUnsavedEdits() const;
 
     QString m_path;
     int m_lockWaitMs;
     Progress m_saved;
-    Progress m_lastGood; ///< Differs from m_saved while a damaged file cannot be repaired.
     bool m_hasTriedBackup = false;
     QList<ProgressEdit> m_unsaved;
 };

@@ -2,10 +2,8 @@
 
 #include "support/base/error.h"
 
-#include <QByteArray>
 #include <QString>
 
-// Shared by the files that the app maintains and repairs itself: progress and settings.
 namespace retrylab {
 
 /// Where the last good copy of the file is kept: NAME-backup.EXT, beside it.
@@ -14,8 +12,5 @@ QString backupPathOf(const QString &path);
 QString unusedPathBeside(const QString &path, QStringView label);
 /// Copies the file to unusedPathBeside() and returns that path. Anything but a regular file is moved instead.
 Result<QString> keepOriginal(const QString &path, QStringView label);
-
-/// Like textOf(), but never fails: bytes that cannot be decoded become NUL characters.
-QString textOfDamagedFile(const QByteArray &bytes);
 
 } // namespace retrylab

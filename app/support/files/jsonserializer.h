@@ -38,13 +38,15 @@ struct FieldRule
     int low = std::numeric_limits<int>::min();
     int high = std::numeric_limits<int>::max();
 
-    /// Limits an int.
+    /// Limits an int, or the size of a string or list.
     constexpr FieldRule within(int from, int to) const { return {isRequired, from, to}; }
     template<typename T>
     bool allows(const T &value) const
     {
         if constexpr (std::is_same_v<T, int> || std::is_same_v<T, std::optional<int>>)
             return value >= low && value <= high;
+        else if constexpr (requires { value.size(); })
+            return value.size() >= low && value.size() <= high;
         return true;
     }
 };
@@ -120,17 +122,17 @@ public:
     /// For a condition that involves other fields.
     void check(const char16_t *key, bool isValid)
     {
-        if (!isValid && !m_invalidField)
-            m_invalidField = key;
+        if (!isValid && m_invalidField.isEmpty())
+            m_invalidField = QString::fromUtf16(key);
     }
-    bool succeeded() const { return !m_invalidField && (Format::allowsUnknownFields || m_fieldsRead == m_json.size()); }
+    bool succeeded() const { return m_invalidField.isEmpty() && (Format::allowsUnknownFields || m_fieldsRead == m_json.size()); }
     /// The first field that was missing or invalid.
     QStringView invalidField() const { return m_invalidField; }
 
 private:
     const QJsonObject &m_json;
     qsizetype m_fieldsRead = 0;
-    const char16_t *m_invalidField = nullptr;
+    QString m_invalidField;
 };
 
 namespace jsonfields {

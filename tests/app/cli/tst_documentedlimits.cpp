@@ -180,9 +180,11 @@ class TestDocumentedLimits : public QObject
             m_limits.append(
                 {"Hand-in", "otherwise as for progress", expected, [json] { return messageOf(readHandIn(json, "a.md")); }});
         };
-        add("2000 entries", listOf("{}", 2001));
-        add("100 entries", R"([{"lesson":"a","answers":)" + listOf("{}", 101) + "}]");
-        add("10000 characters", R"([{"lesson":"a","answers":[{"question":"q","answer":")" + QByteArray(10'001, 'x') + R"("}]}])");
+        add("2000 lessons", listOf(R"({"lesson":"a","answers":[]})", 2001));
+        const QByteArray answer = R"({"question":"q","right":true,"hints":0,"at":"2026-01-31T12:00:00Z")";
+        add("100 answers", R"([{"lesson":"a","answers":)" + listOf(answer + '}', 101) + "}]");
+        add("10000 characters",
+            R"([{"lesson":"a","answers":[)" + answer + R"(,"answer":")" + QByteArray(10'001, 'x') + R"("}]}])");
         add("2000000 JSON values", listOf("0", 2'000'001));
     }
 #endif

@@ -2,12 +2,10 @@
 #include "course/lessons/course.h"
 #include "course/lessons/lessonreader.h"
 #include "course/progress/coursestatus.h"
-#include "course/progress/progressfile.h"
 #include "course/progress/progressmerge.h"
 #include "course/progress/report.h"
 #include "handlers/assignments/assignments.h"
 #include "handlers/checks/programstage.h"
-#include "support/files/damagedfile.h"
 #include "support/i18n/language.h"
 #include "support/labtest.h"
 #include "support/storedfiles.h"
@@ -152,16 +150,15 @@ private Q_SLOTS:
         QVERIFY(changedLessons(tidied, progress).isEmpty());
     }
 
-    void newVersionsAreWrittenOnlyWithCode()
+    void onlyTheCurrentVersionsAreWritten()
     {
         const QByteArray old = R"({"format": 4, "lessons": [{"lesson": "41-one-kill-two-jobs", "answers": [],
             "activity": [{"question": "break", "attempts": 2, "hints": 1, "viewedSolution": false}]}]})";
         auto progress = Progress::fromJson(old, {});
         QVERIFY(progress && progress->handlers.isEmpty());
         QCOMPARE(progress->activity["41-one-kill-two-jobs"]["break"].attempts, 2);
-        QVERIFY(progress->toJson().contains("\"format\": 4") && handIn(*progress).toJson().contains("\"version\":3"));
+        QVERIFY(progress->toJson().contains("\"format\": 8") && handIn(*progress).toJson().contains("\"version\":7"));
         progress->handlers = withCode("pass", {"race"}).handlers;
-        QVERIFY(progress->toJson().contains("\"format\": 5") && handIn(*progress).toJson().contains("\"version\":4"));
         for (const char *stages : {"\"rice\"", "\"race\", \"race\"", "4"})
             QVERIFY2(!Progress::fromJson(progress->toJson().replace("\"race\"", stages), {}), stages);
     }
@@ -176,7 +173,6 @@ private Q_SLOTS:
         added.handlers = {{"outbox", {"# relay", {"outbox"}, m_at}}, {"client", {"# unfinished", {}, m_at}}};
         mergeProgress(*progress, added);
         QCOMPARE(progress->passedStages(), (QStringList{"replay", "race", "outbox"}));
-        QVERIFY(progress->toJson().contains("\"format\": 6") && handIn(*progress).toJson().contains("\"version\":5"));
         QCOMPARE(*Progress::fromJson(progress->toJson(), {}), *progress);
         QVERIFY(!Progress::fromJson(progress->toJson().replace("\"outbox\"", "\"race\""), {}));
 
@@ -184,34 +180,6 @@ private Q_SLOTS:
         for (const char *text : {"2 of 5 stages", "Assignment: Outbox (passed)", "Assignment: Client (not passed)", "# relay\n"})
             QVERIFY2(report.contains(text), text);
         QCOMPARE(readHandIn(report.toUtf8(), {})->progress.handlers, progress->handlers);
-
-        const QTemporaryDir folder;
-        stored::write(folder.filePath("progress.json"), progress->toJson().replace("unfinished", "\xff"));
-        const auto state = ProgressFile(folder.filePath("progress.json")).sync();
-        QCOMPARE(state.progress.handlers.keys(), (QStringList{"handler", "outbox"}));
-        QVERIFY(state.damage && state.damage->text().contains("Test your code again"));
-    }
-
-    void damageCostsOnlyTheDamagedPart()
-    {
-        const QTemporaryDir folder;
-        const QString path = folder.filePath("progress.json");
-        Progress good = withCode(R"(x = {"lessons": [{"lesson": "b"}]} # mine)", {"replay"});
-        good.note("a", "q", {"my answer", "1", true, 0, m_at});
-        const auto recover = [&](const char *text, bool hasBackup) {
-            QFile::remove(backupPathOf(path));
-            if (hasBackup)
-                stored::write(backupPathOf(path), good.toJson());
-            stored::write(path, good.toJson().replace(text, "\xff"));
-            return ProgressFile(path).sync();
-        };
-        QCOMPARE(recover("my answer", false).progress.handlers, good.handlers);
-        QCOMPARE(recover("mine", true).progress, good);
-        for (const char *text : {"mine", "handler", "replay"}) {
-            const auto state = recover(text, false);
-            QVERIFY2(state.progress.handlers.isEmpty() && state.progress.lessons == good.lessons, text);
-            QVERIFY2(state.damage && state.damage->text().contains("Test your code again"), text);
-        }
     }
 
     void handInShowsCodeAndWhatIsLeftInCourseOrder()

@@ -92,12 +92,12 @@ private Q_SLOTS:
         QCOMPARE(sheet.rows[1].mid(8, 2), (QVariantList{9, 0}));
     }
 
-    void aHandInThatVersion11WouldMiscountHasANewVersion()
+    void aHandInKeepsItsPromotedLessons()
     {
         const HandIn promoted = handIn(everything());
-        QVERIFY(promoted.toJson().contains("\"version\":6"));
+        QVERIFY(!promoted.promotedLessons.isEmpty());
         QCOMPARE(*HandIn::fromJson(promoted.toJson(), {}), promoted);
-        QVERIFY(handIn(formerPath()).toJson().contains("\"version\":5"));
+        QVERIFY(handIn(formerPath()).promotedLessons.isEmpty());
     }
 
     void puzzleAnswersAreSentences()

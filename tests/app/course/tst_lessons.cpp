@@ -481,8 +481,8 @@ private Q_SLOTS:
             return read ? QString() : read.error().text();
         };
         QVERIFY(errorOf("{\"format\": 9}").contains("newer"));
-        QVERIFY(errorOf("{\"format\": 1, \"lessons\": 3}").contains("p.json, lessons: "));
-        QVERIFY(errorOf("{\"format\": 1, \"lessons\": [{\"lesson\": \"x\", \"answers\": [{\"question\": \"a\"}]}]}").contains("lessons[1].answers[1].at"));
+        QVERIFY(errorOf("{\"format\": 1, \"lessons\": 3}").contains("p.json has a missing or invalid field"));
+        QVERIFY(errorOf("{\"format\": 1, \"lessons\": [{\"lesson\": \"x\", \"answers\": [{\"question\": \"a\"}]}]}").contains("missing or invalid field"));
         QVERIFY(errorOf("").contains("empty"));
     }
 

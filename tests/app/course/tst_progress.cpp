@@ -189,7 +189,10 @@ private Q_SLOTS:
         const auto old = HandIn::fromJson(file, path());
         QVERIFY(old && old->isAsWritten);
         QCOMPARE(totalScore({}, old->progress), (Score{2, 1, 0}));
-        QCOMPARE(old->toJson(), file.trimmed());
+        QVERIFY(old->toJson().endsWith("\"version\":7}"));
+        QCOMPARE(*HandIn::fromJson(old->toJson(), path()), *old);
+        // The checksum covers the file as it was written, including its version.
+        QVERIFY(!HandIn::fromJson(QByteArray(file).replace("\"version\":1", "\"version\":7"), path())->isAsWritten);
     }
 
     /// The lesson was answered, started over and answered again.

@@ -299,7 +299,6 @@ private Q_SLOTS:
         QCOMPARE(*Progress::fromJson(progress.toJson(), {}), progress);
 
         const HandIn handIn = handInOf(m_builtIn, progress, "Ada", at);
-        QVERIFY(handIn.toJson().contains("\"version\":3"));
         QCOMPARE(*HandIn::fromJson(handIn.toJson(), {}), handIn);
         for (const QString &report : {reportHtml(m_builtIn, handIn), reportMarkdown(m_builtIn, handIn)}) {
             for (const char *part : {"attempts: 2, hints used: 2, solution viewed", "not solved", "attempts: 3, hints used: 1"})

@@ -1,6 +1,5 @@
 #include "classroom/grading/feedbackpage.h"
 #include "classroom/grading/gradestore.h"
-#include "course/progress/progressrecovery.h"
 #include "course/progress/report.h"
 #include "handlers/report/junitreport.h"
 #include "handlers/report/programsheet.h"
@@ -170,13 +169,7 @@ private Q_SLOTS:
         const QDateTime time = QDateTime::fromSecsSinceEpoch(1'800'000'000).toUTC();
         Progress progress;
         progress.handlers["payment"] = {"# code", {"payment"}, time};
-        const auto versions = [&] {
-            return QList{QJsonDocument::fromJson(progress.toJson()).object().value("format").toInt(),
-                         QJsonDocument::fromJson(handInOf({}, progress, "A", time).toJson()).object().value("version").toInt()};
-        };
-        QCOMPARE(versions(), QList({6, 5})); // Release 1.1 can still read these.
         progress.handlers["payment"].warnings = warningsByStage(report);
-        QCOMPARE(versions(), QList({7, 6}));
 
         const HandIn handIn = handInOf({}, progress, "A", time);
         const QString html = reportHtml({}, handIn);
@@ -184,8 +177,8 @@ private Q_SLOTS:
         QCOMPARE(readHandIn(html.toUtf8(), {})->progress.handlers, progress.handlers);
         const QTemporaryDir folder;
         QVERIFY(progress.save(folder.filePath("progress.json")));
-        const auto loaded = recoverProgress(folder.filePath("progress.json"), {});
-        QVERIFY(loaded && !loaded->damage && loaded->progress == progress);
+        const auto loaded = Progress::load(folder.filePath("progress.json"));
+        QVERIFY(loaded && *loaded == progress);
         for (const char *damage : {"no-such-warning", "call-holds-write-lock"})
             QVERIFY(!HandIn::fromJson(handIn.toJson().replace("joined-key", damage), {}));
     }

@@ -33,7 +33,7 @@ Q_SIGNALS:
     /// The file contained changes that were not made through this object.
     void changedOnDisk(const retrylab::Progress &before);
     void failed(const retrylab::Error &error);
-    /// Says what was recovered from a damaged file, and what was lost.
+    /// Says where a damaged file is kept, and whether its backup was loaded.
     void damaged(const retrylab::Error &report);
     /// unsavedLessons() may have changed.
     void unsavedChanged();
