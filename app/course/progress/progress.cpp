@@ -140,7 +140,7 @@ Result<Progress> Progress::load(const QString &path)
     if (!bytes)
         return bytes.error();
     if (bytes->contains('\0')) // A crash can leave zeros, which Qt's parser accepts inside a string.
-        return Error{ErrorCode::BadArgument, LessonText::tr("%1 contains zero bytes.").arg(path), {}};
+        return Error{ErrorCode::BadArgument, LessonText::tr("%1 contains null bytes.").arg(path), {}};
     return fromJson(*bytes, path);
 }
 

@@ -121,7 +121,7 @@ void ProgressFile::refreshBackup() const
 {
     QLockFile lock(m_path + QStringLiteral(".lock"));
     lock.setStaleLockTime(kStaleProgressLockMs);
-    if (!lock.tryLock(0))
+    if (!tryLockFile(lock, 0))
         return;
     if (const auto read = Progress::load(m_path))
         static_cast<void>(backUpProgress(*read, m_path)); // Reading works without a backup.
