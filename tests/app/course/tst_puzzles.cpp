@@ -234,7 +234,7 @@ private Q_SLOTS:
         const QByteArray run = R"("design": "effect-only")", task = R"("wanted": "end.jobs = 2", "use": ["messages"])";
         for (const int format : {4, 5, 6}) {
             QVERIFY(play(*lessonWith(format, run, task), "d1 a1 1 1 a1 1").isWon);
-            QCOMPARE(bool(lessonWith(format, run, task + R"(, "duplicate": false)")), format == 6);
+            QVERIFY(!lessonWith(format, run, task + R"(, "duplicate": false)")->task()->task.duplicates);
         }
     }
 
