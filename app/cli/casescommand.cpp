@@ -9,18 +9,9 @@
 #include "support/i18n/contexts.h"
 #include "support/i18n/duration.h"
 
-#include <QEventLoop>
-
 namespace retrylab {
 
 namespace {
-
-struct Ended
-{
-    Recording recording;
-    Outcome outcome;
-    std::optional<Error> error;
-};
 
 /// The file operations of one step of base.design, recorded from a run without a kill.
 Result<QList<FileOp>> recordStep(const Experiment &base, int step)
@@ -32,23 +23,15 @@ Result<QList<FileOp>> recordStep(const Experiment &base, int step)
         return folder.error();
     Case whole{QStringLiteral("whole"), base};
     whole.experiment.fault.place = {};
-    Batch batch({whole}, (*folder)->path(), pool, 1);
-    QList<FileOp> ops;
-    std::optional<Error> error;
-    QEventLoop loop;
-    QObject::connect(&batch, &Batch::caseEnded, &loop, [&](int, const Recording &recording) {
-        for (const Event &event : recording.events) {
-            if (event.kind == EventKind::StepDone && event.step == step)
-                ops = event.facts->ops;
-        }
-    });
-    QObject::connect(&batch, &Batch::caseFailed, &loop, [&](int, const Error &why) { error = why; });
-    QObject::connect(&batch, &Batch::finished, &loop, &QEventLoop::quit, Qt::QueuedConnection);
-    batch.start();
-    loop.exec();
+    const auto runs = runBatch({whole}, (*folder)->path(), pool);
     pool.clear();
-    if (error)
-        return *error;
+    if (!runs)
+        return runs.error();
+    QList<FileOp> ops;
+    for (const Event &event : runs->constFirst().recording.events) {
+        if (event.kind == EventKind::StepDone && event.step == step)
+            ops = event.facts->ops;
+    }
     return ops;
 }
 
@@ -67,35 +50,23 @@ int runCases(const QString &name, const QList<Case> &cases, const Options &optio
     const auto folder = WorkFolder::make(options.keep, ids, options.force);
     if (!folder)
         return runError(folder.error());
-    QList<Ended> ended(cases.size());
-    {
-        Batch batch(cases, (*folder)->path(), pool, runsAtATime);
-        QEventLoop loop;
-        ProgressLine progress;
-        int done = 0;
-        QObject::connect(&batch, &Batch::caseEnded, &loop, [&](int index, const Recording &r, const Outcome &o) {
-            progress.write(CommandLineText::tr("runs: %1 of %2").arg(++done).arg(cases.size()));
-            ended[index] = {r, o, {}};
-        });
-        QObject::connect(&batch, &Batch::caseFailed, &loop,
-                         [&](int index, const Error &error) { ended[index].error = error; });
-        QObject::connect(&batch, &Batch::finished, &loop, &QEventLoop::quit, Qt::QueuedConnection);
-        batch.start();
-        loop.exec();
-    }
+    std::optional<ProgressLine> progress(std::in_place);
+    const auto results = runBatch(cases, (*folder)->path(), pool, [&](int done) {
+        progress->write(CommandLineText::tr("runs: %1 of %2").arg(done).arg(cases.size()));
+    });
+    progress.reset();
     pool.clear(); // Before the folder goes, in which they may still be closing files.
-    for (const Ended &one : ended) {
-        if (one.error)
-            return runError(*one.error);
-    }
+    if (!results)
+        return runError(results.error());
+    const QList<RunResult> &ended = *results;
     QList<Case> rows; // A power cut has a row for each distinct outcome.
     QHash<int, Outcome> outcomes;
     QStringList sampled;
     for (qsizetype i = 0; i < ended.size(); ++i) {
-        const Moment end = cases[i].experiment.fault.cutsPower() ? endOf(ended[i].recording) : Moment();
-        QList<Outcome> distinct{ended[i].outcome};
+        const Moment &end = ended[i].end;
+        QList<Outcome> distinct{outcomeOf(end)};
         for (const CutOutcome &one : cutOutcomesOf(end)) {
-            if (std::ranges::find(distinct, storedForm(one.result), storedForm) == distinct.end())
+            if (!distinct.contains(one.result))
                 distinct << one.result;
         }
         for (const Outcome &outcome : std::as_const(distinct)) {
@@ -125,7 +96,7 @@ int runCases(const QString &name, const QList<Case> &cases, const Options &optio
     }
     options.print(sheet);
     QList<Recording> runs;
-    for (const Ended &one : ended)
+    for (const RunResult &one : ended)
         runs.append(one.recording);
     int exit = saveRequestedRuns(options, runs) ? ExitOk : ExitCouldNotRun;
     for (int i = 0; i < rows.size(); ++i) {

@@ -22,22 +22,15 @@ constexpr qsizetype kLongestStory = 1000; ///< Events. Nobody reads more.
 /// Runs to the end on a new file of this name.
 Result<Recording> runOnce(const Experiment &experiment, const QString &folder, WorkerPool &pool)
 {
-    Batch batch({Case{QStringLiteral("race"), experiment}}, folder, pool, 1);
-    std::optional<Recording> recording;
-    std::optional<Error> error;
-    QEventLoop loop;
     ProgressLine progress;
     progress.showElapsedTime();
-    QObject::connect(&batch, &Batch::caseEnded, &loop, [&](int, const Recording &r) { recording = r; });
-    QObject::connect(&batch, &Batch::caseFailed, &loop, [&](int, const Error &why) { error = why; });
-    QObject::connect(&batch, &Batch::finished, &loop, &QEventLoop::quit, Qt::QueuedConnection);
-    batch.start();
-    loop.exec();
-    if (error)
-        return *error;
-    if (const auto failed = endOf(*recording).error())
-        return *failed;
-    return *recording;
+    const auto runs = runBatch({Case{QStringLiteral("race"), experiment}}, folder, pool);
+    if (!runs)
+        return runs.error();
+    const RunResult &run = runs->constFirst();
+    if (run.error)
+        return *run.error;
+    return run.recording;
 }
 
 /// Runs all of them.

@@ -1,122 +1,47 @@
 #include "guarantees/checkrunner.h"
 
 #include "guarantees/checkcases.h"
-#include "simulation/search/attack.h"
-#include "simulation/search/finalretries.h"
 #include "storage/labfile/scratchfolder.h"
 
 #include <QEventLoop>
 
+#include <functional>
 #include <utility>
 
 namespace retrylab {
 
-GuaranteeCheckRunner::GuaranteeCheckRunner(GuaranteeCheck check, const QString &folder, WorkerPool &pool, Finished finished)
-    : m_check(std::move(check)), m_finished(std::move(finished)), m_executor(folder, pool)
+GuaranteeCheckRunner::GuaranteeCheckRunner(GuaranteeCheck check, const QString &folder, WorkerPool &pool,
+                                           const Finished &finished)
+    : m_check(std::move(check)), m_runner(folder, pool)
 {
-    if (const auto experiment = interleavedExperiment(m_check)) {
-        searchInterleavings(*experiment, folder, pool);
+    const auto done = [this, finished](const FaultCoverage &coverage) {
+        if (coverage.error)
+            return finished(*coverage.error);
+        m_result.runs = coverage.runs;
+        m_result.isComplete &= coverage.isComplete;
+        m_result.isSampled = coverage.isSampled;
+        finished(m_result);
+    };
+    m_runner.start(planOfCheck(m_check), std::bind_front(&GuaranteeCheckRunner::judge, this), done);
+}
+
+/// Keeps the first failure. Below FULL, SQLite does not rule out corruption, so the search goes on after a lesser harm.
+void GuaranteeCheckRunner::judge(const Case &one, const RunResult &run)
+{
+    const std::optional<Judgement> harm = failureOfRun(m_check.kind, run.end);
+    if (!harm) {
+        m_result.isComplete &= !run.end.hasOutbox() || run.end.unsent().isEmpty();
+        if (!m_result.failure)
+            m_runner.add(doubtfulOutcomes(one, run.end));
         return;
     }
-    for (const Experiment &experiment : checkCases(m_check))
-        runCase(experiment);
-    if (m_check.kind != CheckKind::PowerCuts)
-        return;
-    const auto cutInsideCommits = [this](const RunResult &probe) {
-        if (probe.error)
-            return finish(*probe.error);
-        for (const Experiment &experiment : cutsInsideCommits(probe))
-            runCase(experiment);
-        continueOrFinish();
-    };
-    m_executor.submit({commitProbe(m_check), cutInsideCommits, [](Run &run) { run.keepDecisions(); }});
-}
-
-void GuaranteeCheckRunner::searchInterleavings(const Experiment &experiment, const QString &folder, WorkerPool &pool)
-{
-    const bool kills = m_check.kind == CheckKind::KillsInWorkerRace || m_check.kind == CheckKind::KillsInRelayRace;
-    const ScheduleOptions options{.kills = kills, .usualFirst = true, .onlyEnds = true, .maxRuns = AttackOptions().mostRuns};
-    m_search = std::make_unique<ScheduleSearch>(experiment, options, folder, pool, runsAtATime);
-    QObject::connect(m_search.get(), &ScheduleSearch::runEnded, &m_executor, [this](const RunResult &run) {
-        judge(enactmentOf(run.recording, run.decisions).recording, run.end);
-        if (isDecided())
-            m_search->cancel();
-    });
-    QObject::connect(m_search.get(), &ScheduleSearch::finished, &m_executor, [this](const ScheduleReport &report) {
-        if (report.error)
-            return finish(*report.error);
-        m_result.runs = report.runs;
-        m_result.isComplete &= report.complete;
-        finish(m_result);
-    });
-    m_search->start();
-}
-
-void GuaranteeCheckRunner::runCase(const Experiment &experiment)
-{
-    const auto finished = [this](const RunResult &run) {
-        if (!run.end.hasEnded() || (run.error && !isBad(run.end.verdict())))
-            return finish(run.error.value_or(Error{ErrorCode::Protocol, {}, {}}));
-        ++m_result.runs;
-        judge(run.recording, run.end);
-        if (run.end.cut()) {
-            m_result.isSampled |= run.end.cut()->isSampled;
-            runOtherOutcomes(run);
-        }
-        continueOrFinish();
-    };
-    m_executor.submit({experiment, finished});
-}
-
-/// A power cut continues with its worst outcome, and ranks the others before their final retries. Those that are not clearly
-/// harmless by then get a run of their own.
-void GuaranteeCheckRunner::runOtherOutcomes(const RunResult &cut)
-{
-    if (m_result.failure || cut.recording.experiment.cutOutcome > 0)
-        return;
-    const QList<CutOutcome> outcomes = cutOutcomesOf(cut.end);
-    for (int index = 1; index < outcomes.size(); ++index) {
-        const Outcome &result = outcomes[index].result;
-        const Qualifier missing = outcomes[index].missingEvidence;
-        if (result.verdict && tookEffectOnce(*result.verdict) && missing != Qualifier::Unanswered &&
-            missing != Qualifier::Pending)
-            continue;
-        Experiment experiment = cut.recording.experiment;
-        experiment.cutOutcome = index;
-        runCase(experiment);
+    const bool isCorrupt = harm->verdict == Verdict::Corrupt;
+    if (!m_result.failure || isCorrupt) {
+        m_result.failure = Counterexample{withoutUnusedRetries(run.recording).experiment, *harm};
+        m_result.failure->experiment.emptyFirst = true;
     }
-}
-
-/// Keeps the first failure, unless a later one corrupts the database.
-void GuaranteeCheckRunner::judge(const Recording &run, const Moment &end)
-{
-    const std::optional<Judgement> harm = failureOfRun(m_check.kind, end);
-    if (!harm && end.hasOutbox() && !end.unsent().isEmpty())
-        m_result.isComplete = false;
-    if (!harm || (m_result.failure && harm->verdict != Verdict::Corrupt))
-        return;
-    m_result.failure = Counterexample{withoutUnusedRetries(run).experiment, *harm};
-    m_result.failure->experiment.emptyFirst = true;
-}
-
-/// Below FULL, SQLite does not rule out corruption, so the search goes on after a lesser harm.
-bool GuaranteeCheckRunner::isDecided() const
-{
-    return m_result.failure &&
-           (m_result.failure->harm.verdict == Verdict::Corrupt || m_check.settings.synchronous >= Synchronous::Full);
-}
-
-void GuaranteeCheckRunner::continueOrFinish()
-{
-    if (isDecided() || m_executor.isIdle())
-        finish(m_result);
-}
-
-void GuaranteeCheckRunner::finish(const Result<GuaranteeCheckResult> &result)
-{
-    QMetaObject::invokeMethod(
-        &m_executor, [finished = m_finished, result] { finished(result); }, Qt::QueuedConnection);
-    m_executor.cancel();
+    if (isCorrupt || m_check.settings.synchronous >= Synchronous::Full)
+        m_runner.stop();
 }
 
 Result<GuaranteeTable> searchGuarantees(GuaranteeTable table, GuaranteeCache &cache,

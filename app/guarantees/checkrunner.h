@@ -1,7 +1,7 @@
 #pragma once
 
 #include "guarantees/guaranteecache.h"
-#include "simulation/search/schedules.h"
+#include "simulation/search/faultrunner.h"
 
 namespace retrylab {
 
@@ -14,24 +14,14 @@ public:
     using Finished = std::function<void(const Result<GuaranteeCheckResult> &)>;
 
     /// Starts at once. The folder must exist, and the pool must outlive the runner.
-    GuaranteeCheckRunner(GuaranteeCheck check, const QString &folder, WorkerPool &pool, Finished finished);
-    Q_DISABLE_COPY_MOVE(GuaranteeCheckRunner)
-    ~GuaranteeCheckRunner() = default;
+    GuaranteeCheckRunner(GuaranteeCheck check, const QString &folder, WorkerPool &pool, const Finished &finished);
 
 private:
-    void searchInterleavings(const Experiment &experiment, const QString &folder, WorkerPool &pool);
-    void runCase(const Experiment &experiment);
-    void runOtherOutcomes(const RunResult &cut);
-    void judge(const Recording &run, const Moment &end);
-    bool isDecided() const;
-    void continueOrFinish();
-    void finish(const Result<GuaranteeCheckResult> &result);
+    void judge(const Case &one, const RunResult &run);
 
     GuaranteeCheck m_check;
-    Finished m_finished;
     GuaranteeCheckResult m_result;
-    RunExecutor m_executor;
-    std::unique_ptr<ScheduleSearch> m_search;
+    FaultRunner m_runner;
 };
 
 /// Runs every check that the table needs and `cache` lacks, in a local event loop. `progress` is called before each one, and

@@ -20,7 +20,7 @@ std::size_t qHash(const GuaranteeCheck &check, std::size_t seed = 0);
 struct GuaranteeCheckResult
 {
     int runs = 0;
-    bool isComplete = true; ///< False at the run limit, or if some run left an email unsent.
+    bool isComplete = true; ///< False if some planned run is missing, or has left an email unsent.
     bool isSampled = false;
     std::optional<Counterexample> failure = {};
     bool operator==(const GuaranteeCheckResult &) const = default;

@@ -1,19 +1,14 @@
 #include "course/lessons/repairchecker.h"
 
-#include "support/files/writeerror.h"
 #include "support/i18n/contexts.h"
-
-#include <QDir>
 
 #include <algorithm>
 #include <array>
-#include <utility>
 
 namespace retrylab {
 
 namespace {
 
-const QString kUndisturbed = QStringLiteral("undisturbed"), kRace = QStringLiteral("race"), kAttack = QStringLiteral("attack");
 /// Indexed by RepairResult::End.
 constexpr std::array<QStringView, 5> kEndIds{u"holds", u"breaks", u"drops", u"refuses", u"blocks"};
 
@@ -31,15 +26,22 @@ bool didAllClientsSucceed(const Moment &end)
     });
 }
 
-/// Ranks failing runs, the lowest first. A missing record is only a risk, so a run that does actual harm explains a bug better.
+RepairResult::End endOfQuickRun(const Moment &end)
+{
+    if (isBad(end.verdict()))
+        return RepairResult::End::Breaks;
+    return didAllClientsSucceed(end) ? RepairResult::End::Holds : RepairResult::End::Refuses;
+}
+
+/// The run with the lowest rank is shown. A missing record is only a risk, so a run that does actual harm explains a bug better.
 /// Harm behind a success reply is the worst.
-int rankOfFailure(RepairResult::End fault, const Moment &end)
+int rankOfRun(RepairResult::End fault, const Moment &end)
 {
     if (fault == RepairResult::End::DropsWork)
         return 0;
     if (end.verdict() == Verdict::Duplicate || end.verdict() == Verdict::Lost)
         return didAllClientsSucceed(end) ? 1 : 2;
-    return 3;
+    return fault == RepairResult::End::Holds ? 4 : 3;
 }
 
 } // namespace
@@ -65,79 +67,46 @@ QString repairResultText(const QString &id)
 }
 
 RepairChecker::RepairChecker(const Experiment &repaired, const Design &before, WorkerPool &pool, QObject *parent)
-    : QObject(parent), m_experiment(repaired), m_before(before), m_pool(pool)
+    : QObject(parent), m_experiment(repaired), m_before(before), m_runner(m_folder.path(), pool),
+      m_attack(repaired, {.stopsAtFirst = true}, m_folder.path(), pool)
 {
+    connect(&m_attack, &Attack::finished, this, &RepairChecker::takeAttack);
 }
 
-RepairChecker::~RepairChecker() = default;
-
-/// Quick checks first: no fault, every kill point and one race. Of equally bad failures, the first in that order is reported.
 void RepairChecker::start()
 {
-    if (const auto created = m_folder.isValid() ? createFolder(m_folder.filePath(kAttack)) : m_folder.error(); !created)
-        return end({}, created.error());
-    QList<Case> cases{{kUndisturbed, m_experiment}};
-    cases += killPointCases(m_experiment);
-    cases += QList<Case>{{kRace, raceOf(m_experiment, 2)}};
-    m_batch = std::make_unique<Batch>(cases, m_folder.path(), m_pool, runsAtATime);
-    connect(m_batch.get(), &Batch::caseEnded, this, [this](int index, const Recording &recording) {
-        if (index == 0)
-            m_undisturbed = recording;
-        const Moment last = endOf(recording);
-        if (const auto fault = faultIn(last, index == 0))
-            m_failures.emplace(std::pair(rankOfFailure(*fault, last), index), RepairResult{*fault, recording, {}, {}});
+    if (!m_folder.isValid())
+        return Q_EMIT finished({}, m_folder.error());
+    const auto take = [this](const Case &, const RunResult &run) { takeQuickRun(run); };
+    m_runner.start(quickPlan(m_experiment), take, [this](const FaultCoverage &coverage) {
+        if (coverage.error || m_result.end != RepairResult::End::Holds)
+            Q_EMIT finished(m_result, coverage.error);
+        else
+            m_attack.start();
     });
-    // Queued, because the batch is deleted in response.
-    connect(
-        m_batch.get(), &Batch::caseFailed, this, [this](int, const Error &error) { end({}, error); }, Qt::QueuedConnection);
-    connect(
-        m_batch.get(), &Batch::finished, this,
-        [this] {
-            m_batch.reset();
-            if (m_failures.empty() && !m_ended)
-                attack();
-            else if (!m_ended)
-                end(m_failures.begin()->second);
-        },
-        Qt::QueuedConnection);
-    m_batch->start();
 }
 
-std::optional<RepairResult::End> RepairChecker::faultIn(const Moment &end, bool isUndisturbed) const
+/// Of equally bad failures, the first is kept.
+void RepairChecker::takeQuickRun(const RunResult &run)
 {
-    if (isUndisturbed && !doesTheWorkOf(m_before, end))
-        return RepairResult::End::DropsWork;
-    if (isBad(end.verdict()))
-        return RepairResult::End::Breaks;
-    return didAllClientsSucceed(end) ? std::nullopt : std::optional(RepairResult::End::Refuses);
-}
-
-/// The full search, stopped at the first counterexample.
-void RepairChecker::attack()
-{
-    m_attack = std::make_unique<Attack>(m_experiment, AttackOptions(), m_folder.filePath(kAttack), m_pool);
-    connect(
-        m_attack.get(), &Attack::found, this,
-        [this](const Weakness &weakness) {
-            end({RepairResult::End::Breaks, weakness.shortest.recording, {}, attackLabel(weakness)});
-        },
-        Qt::QueuedConnection);
-    connect(
-        m_attack.get(), &Attack::finished, this,
-        [this](const AttackReport &report) {
-            end({RepairResult::End::Holds, m_undisturbed.value_or(Recording()), report, {}}, report.error);
-        },
-        Qt::QueuedConnection);
-    m_attack->start();
-}
-
-void RepairChecker::end(const RepairResult &result, const std::optional<Error> &error)
-{
-    if (std::exchange(m_ended, true))
+    using End = RepairResult::End;
+    const bool isUndisturbed = m_result.shown.events.isEmpty();
+    const End end = isUndisturbed && !doesTheWorkOf(m_before, run.end) ? End::DropsWork : endOfQuickRun(run.end);
+    const int rank = rankOfRun(end, run.end);
+    if (!isUndisturbed && rank >= m_rank)
         return;
-    m_batch.reset();
-    m_attack.reset();
-    Q_EMIT finished(result, error);
+    m_result = {end, run.recording, {}, {}};
+    m_rank = rank;
+}
+
+void RepairChecker::takeAttack(const AttackReport &report)
+{
+    m_result.search = report;
+    if (!report.weaknesses.isEmpty()) {
+        const Weakness &first = report.weaknesses.constFirst();
+        m_result = {RepairResult::End::Breaks, first.shortest.recording, {}, attackLabel(first)};
+    }
+    Q_EMIT finished(m_result, report.error);
 }
 
 } // namespace retrylab

@@ -1,10 +1,7 @@
 #pragma once
 
-#include "simulation/engine/batch.h"
 #include "simulation/search/attack.h"
 #include "storage/labfile/scratchfolder.h"
-
-#include <map>
 
 namespace retrylab {
 
@@ -36,7 +33,6 @@ class RepairChecker : public QObject
 public:
     /// The pool must outlive it.
     RepairChecker(const Experiment &repaired, const Design &before, WorkerPool &pool, QObject *parent = nullptr);
-    ~RepairChecker() override;
 
     void start();
 
@@ -44,19 +40,16 @@ Q_SIGNALS:
     void finished(const retrylab::RepairResult &result, const std::optional<retrylab::Error> &error);
 
 private:
-    std::optional<RepairResult::End> faultIn(const Moment &end, bool isUndisturbed) const;
-    void attack();
-    void end(const RepairResult &result, const std::optional<Error> &error = {});
+    void takeQuickRun(const RunResult &run);
+    void takeAttack(const AttackReport &report);
 
     Experiment m_experiment;
     Design m_before;
     ScratchFolder m_folder;
-    WorkerPool &m_pool;
-    std::unique_ptr<Batch> m_batch;
-    std::unique_ptr<Attack> m_attack;
-    std::optional<Recording> m_undisturbed;
-    std::map<std::pair<int, int>, RepairResult> m_failures; ///< Of the quick checks, by rank and then by case.
-    bool m_ended = false;
+    FaultRunner m_runner;
+    Attack m_attack;
+    RepairResult m_result;
+    int m_rank = 0; ///< Of the quick run in m_result.
 };
 
 } // namespace retrylab

@@ -25,14 +25,6 @@ QString kindWord(AttackKind kind)
     return {};
 }
 
-QVariant killPointOf(const Experiment &experiment)
-{
-    if (const auto step = experiment.fault.place.relayStep())
-        return relayKillPointId(experiment.design, *step);
-    const auto step = experiment.fault.place.step();
-    return step ? QVariant(killPointId(experiment.design, *step)) : QVariant();
-}
-
 /// The verdict with the other harms of the shortest example.
 Judgement judgementOfExample(const Weakness &weakness)
 {
@@ -57,7 +49,7 @@ Sheet attackSheet(const AttackReport &report, const Experiment &base)
                      {QStringLiteral("verdict"), {}, For::Machines}};
     for (const Weakness &one : report.weaknesses) {
         const Experiment &how = one.shortest.recording.experiment;
-        sheet.rows.append({kindWord(one.kind), attackLabel(one), killPointOf(how),
+        sheet.rows.append({kindWord(one.kind), attackLabel(one), one.killPoint.isEmpty() ? QVariant() : QVariant(one.killPoint),
                            scheduleText(how.schedule), qint64(one.attacks), int(one.shortest.turns.size()),
                            verdictLabel(judgementOfExample(one)), verdictId(one.verdict)});
     }

@@ -2,6 +2,9 @@
 
 #include "support/base/sorting.h"
 
+#include <QEventLoop>
+
+#include <algorithm>
 #include <limits>
 #include <numeric>
 
@@ -23,26 +26,32 @@ std::vector<int> orderOf(const QList<Case> &cases)
 
 } // namespace
 
-Batch::Batch(QList<Case> cases, QString folder, WorkerPool &pool, int atATime, QObject *parent)
-    : QObject(parent), m_cases(std::move(cases)), m_executor(std::move(folder), pool, atATime)
+void submitBatch(RunExecutor &executor, const QList<Case> &cases, const CaseEnded &ended)
 {
+    for (const int index : orderOf(cases))
+        executor.submit(
+            {.experiment = cases[index].experiment, .finished = std::bind_front(ended, index), .keepAs = cases[index].id});
 }
 
-void Batch::start()
+Result<QList<RunResult>> runBatch(const QList<Case> &cases, const QString &folder, WorkerPool &pool,
+                                  const std::function<void(int)> &progress)
 {
-    for (const int index : orderOf(m_cases)) {
-        const auto report = [this, index](const RunResult &result) {
-            if (result.isAborted())
-                Q_EMIT caseFailed(index, *result.error);
-            else
-                Q_EMIT caseEnded(index, result.recording, outcomeOf(result.end));
-            if (m_executor.isIdle())
-                Q_EMIT finished();
-        };
-        m_executor.submit({.experiment = m_cases[index].experiment, .finished = report, .keepAs = m_cases[index].id});
-    }
-    if (m_cases.isEmpty())
-        Q_EMIT finished();
+    QList<RunResult> runs(cases.size());
+    RunExecutor executor(folder, pool);
+    QEventLoop loop;
+    int ended = 0;
+    submitBatch(executor, cases, [&](int index, const RunResult &run) {
+        runs[index] = run;
+        if (progress)
+            progress(++ended);
+        if (executor.isIdle())
+            loop.quit();
+    });
+    if (!executor.isIdle())
+        loop.exec();
+    if (const auto aborted = std::ranges::find_if(runs, &RunResult::isAborted); aborted != runs.end())
+        return *aborted->error;
+    return runs;
 }
 
 } // namespace retrylab

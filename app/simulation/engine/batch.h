@@ -1,29 +1,15 @@
 #pragma once
 
-#include "simulation/engine/enactment.h"
 #include "simulation/engine/runexecutor.h"
 
 namespace retrylab {
 
-/// Runs a list of cases and reports the outcome of each. Their files are kept.
-class Batch : public QObject
-{
-    Q_OBJECT
-public:
-    /// Files are folder/<case id>.sqlite; the folder must exist, the files must not. The pool must outlive the batch.
-    Batch(QList<Case> cases, QString folder, WorkerPool &pool, int atATime, QObject *parent = nullptr);
+using CaseEnded = std::function<void(int index, const RunResult &)>;
 
-    void start();
-
-Q_SIGNALS:
-    void caseEnded(int index, const retrylab::Recording &recording, const retrylab::Outcome &outcome);
-    /// The run was aborted, so it has no outcome.
-    void caseFailed(int index, const retrylab::Error &error);
-    void finished();
-
-private:
-    QList<Case> m_cases;
-    RunExecutor m_executor;
-};
+/// Each case runs on <case id>.sqlite in the executor's folder. The file must not exist, and is kept.
+void submitBatch(RunExecutor &executor, const QList<Case> &cases, const CaseEnded &ended);
+/// The same in a local event loop. If a run is aborted, the result is its error. `progress` gets the number that have ended.
+Result<QList<RunResult>> runBatch(const QList<Case> &cases, const QString &folder, WorkerPool &pool,
+                                  const std::function<void(int)> &progress = {});
 
 } // namespace retrylab

@@ -324,14 +324,18 @@ void Lab::runCases(int set, const QList<Case> &cases)
         Q_EMIT casesEnded(set);
         return;
     }
-    m_batch = std::make_unique<Batch>(cases, m_caseFolder->path(), m_pool, 1);
-    connect(m_batch.get(), &Batch::caseEnded, this, [this, set](int index, const Recording &r, const Outcome &o) {
-        Q_EMIT caseEnded(set, index, r, o);
+    m_batch = std::make_unique<RunExecutor>(m_caseFolder->path(), m_pool, 1);
+    submitBatch(*m_batch, cases, [this, set](int index, const RunResult &run) {
+        const bool isLast = m_batch->isIdle();
+        if (run.isAborted())
+            Q_EMIT caseFailed(set, index, *run.error);
+        else
+            Q_EMIT caseEnded(set, index, run.recording, outcomeOf(run.end));
+        if (isLast)
+            Q_EMIT casesEnded(set);
     });
-    connect(m_batch.get(), &Batch::caseFailed, this,
-            [this, set](int index, const Error &error) { Q_EMIT caseFailed(set, index, error); });
-    connect(m_batch.get(), &Batch::finished, this, [this, set] { Q_EMIT casesEnded(set); });
-    m_batch->start();
+    if (cases.isEmpty())
+        Q_EMIT casesEnded(set);
 }
 
 void Lab::cancelCases()

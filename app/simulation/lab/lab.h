@@ -110,7 +110,7 @@ private:
     /// Has a value while a resumed run catches up: the actions that wait for that, because they would make it diverge.
     std::optional<QList<std::function<void(Run &)>>> m_deferred;
     std::unique_ptr<ScratchFolder> m_caseFolder;
-    std::unique_ptr<Batch> m_batch;
+    std::unique_ptr<RunExecutor> m_batch;
     QList<Event> m_events;
     QTimer m_flush;
     QElapsedTimer m_sinceFlush;

@@ -1,7 +1,6 @@
 #include "simulation/search/attack.h"
 
 #include "model/experiment/experimentfields.h"
-#include "simulation/search/finalretries.h"
 #include "support/base/sorting.h"
 
 #include <QCoreApplication>
@@ -9,6 +8,7 @@
 #include <QMap>
 
 #include <algorithm>
+#include <functional>
 #include <numeric>
 #include <tuple>
 #include <utility>
@@ -36,8 +36,10 @@ QMap<Verdict, ScheduleClass> badOf(const ScheduleReport &report)
             bad.insert(one.verdict, one);
         } else if (isBad(one.verdict)) {
             known->schedules += one.schedules;
-            if (one.shortest.size() < known->shortest.size())
+            if (one.shortest.size() < known->shortest.size()) {
                 known->shortest = one.shortest;
+                known->story = one.story;
+            }
         }
     }
     return bad;
@@ -49,19 +51,17 @@ Experiment withRetriesIfUseful(const Experiment &experiment)
     return experiment.policy.tries > 1 && experiment.service != ServiceFate::Down ? withFinalRetries(experiment) : experiment;
 }
 
+bool hasFailingService(const Experiment &experiment)
+{
+    return experiment.service != ServiceFate::Up && experiment.design.goesOutside();
+}
+
 double schedulesOf(const QMap<Verdict, ScheduleClass> &classes)
 {
     return std::accumulate(classes.begin(), classes.end(), 0.0, [](double sum, const ScheduleClass &one) { return sum + one.schedules; });
 }
 
 } // namespace
-
-Experiment Weakness::experiment() const
-{
-    Experiment again = shortest.recording.experiment;
-    again.emptyFirst = true;
-    return again;
-}
 
 int AttackReport::runs() const
 {
@@ -78,7 +78,7 @@ double AttackReport::attacks() const
 
 bool AttackReport::isComplete() const
 {
-    return !cancelled && !error && parts.size() > int(AttackKind::RaceAndKill)
+    return !error && parts.size() > int(AttackKind::RaceAndKill)
         && std::all_of(parts.begin(), parts.end(), [](const AttackPart &part) { return part.complete; });
 }
 
@@ -99,12 +99,19 @@ QString messagesLabel(const Recording &recording)
     return AttackText::tr("message delayed");
 }
 
+QString powerCutLabel(const Experiment &experiment)
+{
+    const QString cut = experiment.fault.place ? AttackText::tr("simulated power cut %1").arg(killLabel(experiment))
+                                               : AttackText::tr("simulated power cut inside a commit");
+    return experiment.file.checkpointsEachCommit ? AttackText::tr("%1, with a WAL checkpoint after each commit").arg(cut) : cut;
+}
+
 QString coverageText(const AttackReport &report, AttackKind kind)
 {
     const auto part = std::ranges::find(report.parts, kind, &AttackPart::kind);
     const QString state = part == report.parts.end() ? AttackText::tr("not tested")
         : part->complete                             ? AttackText::tr("complete")
-        : report.cancelled || report.error           ? AttackText::tr("stopped early")
+        : report.error                               ? AttackText::tr("stopped early")
                                                      : AttackText::tr("stopped at the run limit");
     switch (kind) {
     case AttackKind::Kill: return AttackText::tr("Kills: %1.").arg(state);
@@ -114,7 +121,7 @@ QString coverageText(const AttackReport &report, AttackKind kind)
         return (report.omitsDuplicates ? AttackText::tr("Lost and delayed messages: %1. Duplicated messages: not tested.")
                                        : AttackText::tr("Message faults: %1.")).arg(state);
     case AttackKind::PowerCut:
-        return AttackText::tr("Simulated power cuts at each kill point, with synchronous=%1: %2.")
+        return AttackText::tr("Simulated power cuts at each kill point and inside each commit, with synchronous=%1: %2.")
             .arg(synchronousWord(report.cutLevel.value_or(Synchronous::Full)),
                  report.isCutSampled ? AttackText::tr("disk states sampled") : state);
     }
@@ -145,8 +152,7 @@ static QString injectedFaultLabel(const Weakness &weakness)
     case AttackKind::Race: return AttackText::tr("two concurrent requests");
     case AttackKind::RaceAndKill: return AttackText::tr("two concurrent requests, one kill");
     case AttackKind::Messages: return messagesLabel(weakness.shortest.recording);
-    case AttackKind::PowerCut:
-        return AttackText::tr("simulated power cut %1").arg(killLabel(weakness.shortest.recording.experiment));
+    case AttackKind::PowerCut: return powerCutLabel(weakness.shortest.recording.experiment);
     }
     return {};
 }
@@ -156,9 +162,8 @@ QString attackLabel(const Weakness &weakness)
     const Experiment &experiment = weakness.shortest.recording.experiment;
     if (weakness.kind == AttackKind::Kill && !experiment.fault.place)
         return AttackText::tr("the service fails, with no other fault");
-    const bool hasFailingService = experiment.service != ServiceFate::Up && experiment.design.goesOutside();
-    return hasFailingService ? AttackText::tr("the service fails; %1").arg(injectedFaultLabel(weakness))
-                             : injectedFaultLabel(weakness);
+    return hasFailingService(experiment) ? AttackText::tr("the service fails; %1").arg(injectedFaultLabel(weakness))
+                                         : injectedFaultLabel(weakness);
 }
 
 QString unansweredText(const AttackReport &report)
@@ -175,7 +180,7 @@ QString unansweredText(const AttackReport &report)
 
 QString untestedFaultsText(const AttackReport &report)
 {
-    const QString cut = report.cutLevel ? AttackText::tr("a power cut during a race or inside a step") : AttackText::tr("a power cut");
+    const QString cut = report.cutLevel ? AttackText::tr("a power cut during a race") : AttackText::tr("a power cut");
     return (report.goesOutside ? AttackText::tr("Not tested: a third worker, a second kill, a service crash, a client timeout "
                                                 "while the worker is still running, %1.")
                                : AttackText::tr("Not tested: a third worker, a second kill, a client timeout while the worker "
@@ -205,213 +210,125 @@ QString attackSummary(const AttackReport &report)
     return sentences.join(u' ');
 }
 
-Attack::Attack(const Experiment &base, const AttackOptions &options, QString folder, WorkerPool &pool)
-    : m_options(options), m_folder(std::move(folder)), m_pool(pool), m_executor(m_folder, pool)
+Attack::Attack(const Experiment &base, const AttackOptions &options, const QString &folder, WorkerPool &pool)
+    : m_base(settingsForSearch(base)), m_options(options), m_kinds{AttackKind::Kill}, m_runner(folder, pool)
 {
-    m_base = settingsForSearch(base);
-    if (options.powerCuts)
+    if (options.last != AttackKind::Kill) {
+        m_kinds << AttackKind::Race;
+        // A value is set as often as anybody likes: only a message that comes late can harm it.
+        if (options.messages || base.design.steps.contains(Step::SetValue))
+            m_kinds << AttackKind::Messages;
+    }
+    if (options.powerCuts) {
+        m_kinds << AttackKind::PowerCut;
         m_report.cutLevel = base.file.synchronous;
+    }
     m_report.attempts = base.policy.tries;
     m_report.journal = base.file.journal;
     m_report.goesOutside = base.design.goesOutside() && (base.service == ServiceFate::Up || base.service == ServiceFate::Down);
     m_report.isServiceDown = base.design.goesOutside() && base.service == ServiceFate::Down;
+    connect(&m_runner, &FaultRunner::progressed, this, [this](const FaultCoverage &coverage, int open) {
+        const auto &races = coverage.withoutKills;
+        Q_EMIT progressed(races ? AttackKind::RaceAndKill : m_kinds.constFirst(), coverage.runs - (races ? races->runs : 0), open);
+    });
 }
 
-Attack::~Attack() = default;
-
+/// Runs the first of the remaining kinds.
 void Attack::start()
 {
-    const QList<Case> cases = killPointCases(m_base);
-    m_report.parts.append({.kind = AttackKind::Kill});
-    Q_EMIT progressed(AttackKind::Kill, 0, int(cases.size()));
-    if (m_base.service != ServiceFate::Up && m_base.design.goesOutside()) { // A kill must not be blamed for what this causes.
-        m_executor.submit({m_base, [this](const RunResult &run) {
-            if (run.isAborted())
-                m_report.error = run.error;
-            else if (const auto reply = outcomeOf(run.end).lastReply; reply && !reply->acknowledges())
-                m_report.replyWithoutKill = reply->kind;
-            if (!run.end.hasEnded() || !isBad(run.end.verdict()))
-                return;
-            m_report.weaknesses.append({AttackKind::Kill, run.end.verdict(), 1, enactmentOf(run.recording)});
-            Q_EMIT found(m_report.weaknesses.constLast());
-        }});
+    switch (m_kinds.constFirst()) {
+    case AttackKind::Kill: {
+        FaultPlan plan = killPointPlan(withRetriesIfUseful(m_base));
+        if (hasFailingService(m_base)) // A kill must not be blamed for what this causes.
+            plan.cases.prepend({{}, m_base});
+        return crash(plan);
     }
-    run(cases, [this, cases, count = int(cases.size())](int index, const Recording &recording, Verdict verdict) {
-        AttackPart &part = m_report.parts.last();
-        part.runs += 1;
-        part.attacks += 1;
-        part.complete = part.runs == count;
-        if (isBad(verdict)) {
-            part.broken += 1;
-            m_report.weaknesses.append({AttackKind::Kill, verdict, 1, enactmentOf(recording)});
-            Q_EMIT this->found(m_report.weaknesses.constLast());
-        } else if (const auto reply = outcomeOf(endOf(recording)).lastReply; reply && !reply->acknowledges()) {
-            m_report.unanswered.insert(index, {cases[index], reply->kind});
-        }
-        Q_EMIT progressed(AttackKind::Kill, part.runs, count - part.runs);
-    }, [this] {
-        if (m_options.last == AttackKind::Kill)
-            end();
-        else
-            race();
+    case AttackKind::Race:
+    case AttackKind::RaceAndKill:
+        return interleave(withRetriesIfUseful(raceOf(m_base, kWorkers)), {.kills = m_options.last == AttackKind::RaceAndKill});
+    case AttackKind::Messages:
+        // Unless message faults were asked for, leave out duplicates: they multiply the states, and a retry is a duplicate too.
+        m_report.omitsDuplicates = !m_options.messages;
+        return interleave(lossyOf(m_base), {.duplicates = m_options.messages, .usualFirst = true});
+    case AttackKind::PowerCut: return crash(powerCutPlan(m_base));
+    }
+}
+
+void Attack::crash(const FaultPlan &plan)
+{
+    m_report.parts.append({.kind = m_kinds.constFirst()});
+    m_runner.start(plan, std::bind_front(&Attack::takeCrash, this), [this](const FaultCoverage &coverage) {
+        m_report.parts.last().complete = coverage.isComplete;
+        m_report.isCutSampled |= coverage.isSampled;
+        continueAfter(coverage);
     });
 }
 
-void Attack::cancel()
+void Attack::takeCrash(const Case &one, const RunResult &run)
 {
-    if (m_ended || std::exchange(m_report.cancelled, true))
+    AttackPart &part = m_report.parts.last();
+    const Verdict verdict = run.end.verdict();
+    if (isBad(verdict))
+        m_report.weaknesses.append({part.kind, verdict, 1, enactmentOf(withoutUnusedRetries(run.recording)), one.id});
+    if (isBad(verdict) && m_options.stopsAtFirst)
+        m_runner.stop();
+    const auto reply = outcomeOf(run.end).lastReply;
+    const bool isRefused = part.kind == AttackKind::Kill && reply && !reply->acknowledges();
+    if (part.kind == AttackKind::Kill && !one.experiment.fault.place) {
+        m_report.replyWithoutKill = isRefused ? std::optional(reply->kind) : std::nullopt;
         return;
-    if (m_search)
-        m_search->cancel(); // And go on to show what it has found.
-    else
-        end();
-}
-
-/// Runs the cases with take() after each, and then the rest of the attack.
-void Attack::run(const QList<Case> &cases, const Take &take, const std::function<void()> &then)
-{
-    const auto next = [this, then] { m_report.error ? end() : then(); };
-    for (int index = 0; index < cases.size(); ++index) {
-        const Experiment &one = cases[index].experiment;
-        m_executor.submit({one.messages || one.fault.cutsPower() ? one : withRetriesIfUseful(one), [this, take, next, index](const RunResult &run) {
-            if (const auto verdict = outcomeOf(run.end).verdict; verdict && !run.recording.events.isEmpty())
-                take(index, withoutUnusedRetries(run.recording), *verdict);
-            else if (!m_report.error)
-                m_report.error = run.error;
-            if (m_executor.isIdle() && !m_ended)
-                next();
-        }});
     }
-    if (cases.isEmpty())
-        next();
+    if (isRefused && !isBad(verdict))
+        m_report.unanswered.insert(part.runs, {one, reply->kind});
+    const int outcomes = int(run.end.cut()->outcomes.size());
+    part.runs += outcomes > 1 ? 1 + outcomes : 1;
+    part.attacks += 1;
+    part.broken += isBad(verdict) ? 1 : 0;
 }
 
-/// One search for both kinds: what can happen without a kill is known when the kills begin.
-void Attack::race()
+void Attack::interleave(const Experiment &experiment, ScheduleOptions options)
 {
-    const ScheduleOptions options{.kills = m_options.last == AttackKind::RaceAndKill, .maxRuns = m_options.mostRuns};
-    m_search = std::make_unique<ScheduleSearch>(withRetriesIfUseful(raceOf(m_base, kWorkers)), options, m_folder, m_pool, runsAtATime);
-    connect(m_search.get(), &ScheduleSearch::progressed, this, [this](int runs, int open) {
-        Q_EMIT progressed(m_races ? AttackKind::RaceAndKill : AttackKind::Race, runs - (m_races ? m_races->runs : 0), open);
+    options.tellsShortest = true;
+    options.maxRuns = m_options.mostRuns;
+    const auto take = [this](const Case &, const RunResult &run) {
+        if (m_options.stopsAtFirst && isBad(run.end.verdict()))
+            m_runner.stop();
+    };
+    m_runner.start({.interleaved = experiment, .options = options}, take, [this, options](const FaultCoverage &coverage) {
+        takeInterleavings(coverage, options.kills);
+        continueAfter(coverage);
     });
-    connect(m_search.get(), &ScheduleSearch::broke, this, [this](const Enactment &how, Verdict verdict, bool isKilled) {
-        if (!isKilled || !m_races || !badOf(*m_races).contains(verdict))
-            Q_EMIT found({isKilled ? AttackKind::RaceAndKill : AttackKind::Race, verdict, 1, {withoutUnusedRetries(how.recording), how.turns}});
-    });
-    connect(m_search.get(), &ScheduleSearch::triedWithoutKills, this, [this](const ScheduleReport &report) {
-        m_races = report;
-    });
-    connect(m_search.get(), &ScheduleSearch::finished, this, [this](const ScheduleReport &report) {
-        m_search.reset();
-        takeRaces(report);
-    }, Qt::QueuedConnection);
-    m_search->start();
 }
 
-/// What the search has found, told apart by whether it takes a kill, and the shortest of each run again.
-void Attack::takeRaces(const ScheduleReport &all)
+/// What the search has found, told apart by whether it takes a kill.
+void Attack::takeInterleavings(const FaultCoverage &coverage, bool hasKills)
 {
-    const ScheduleReport races = m_races.value_or(all);
+    const AttackKind kind = m_kinds.constFirst();
+    const ScheduleReport &all = coverage.interleavings;
+    const ScheduleReport races = coverage.withoutKills.value_or(all);
     const auto bad = badOf(races), worse = badOf(all);
-    m_report.error = all.error;
-    m_report.parts.append({AttackKind::Race, races.schedules, schedulesOf(bad), races.runs, m_races || all.complete});
-    if (m_options.last == AttackKind::RaceAndKill && (m_races || !m_report.cancelled)) {
+    m_report.parts.append({kind, races.schedules, schedulesOf(bad), races.runs, coverage.withoutKills || all.complete});
+    if (hasKills) {
         m_report.parts.append({AttackKind::RaceAndKill, all.schedules - races.schedules, schedulesOf(worse) - schedulesOf(bad),
                                all.runs - races.runs, all.complete});
     }
-    QList<Case> cases;
-    QList<Weakness> found;
-    const auto add = [&](AttackKind kind, const ScheduleClass &one, double schedules) {
-        Case example{QStringLiteral("shortest-%1-%2").arg(int(kind)).arg(verdictId(one.verdict)), raceOf(m_base, kWorkers)};
-        example.experiment.schedule = one.shortest;
-        cases.append(example);
-        found.append({kind, one.verdict, schedules, {}});
+    const auto add = [this](AttackKind as, const ScheduleClass &one, double schedules) {
+        m_report.weaknesses.append({as, one.verdict, schedules, enactmentOf(withoutUnusedRetries(one.story.recording))});
     };
     for (const ScheduleClass &one : bad)
-        add(AttackKind::Race, one, one.schedules);
+        add(kind, one, one.schedules);
     for (const ScheduleClass &one : worse) {
         if (hasKill(one.shortest)) // Else that it breaks so is known.
             add(AttackKind::RaceAndKill, one, one.schedules - bad.value(one.verdict).schedules);
     }
-    run(cases, [this, found](int index, const Recording &recording, Verdict verdict) {
-        Weakness one = found[index];
-        one.verdict = verdict;
-        one.shortest = enactmentOf(recording);
-        m_report.weaknesses.append(one);
-    }, [this] {
-        // A value is set as often as anybody likes: only a message that comes late can harm it.
-        if ((m_options.messages || m_base.design.steps.contains(Step::SetValue)) && !m_report.cancelled)
-            loseMessages();
-        else
-            cutPower();
-    });
 }
 
-void Attack::loseMessages()
+void Attack::continueAfter(const FaultCoverage &coverage)
 {
-    // Unless message faults were asked for, leave out duplicates: they multiply the states, and a retry is a duplicate too.
-    const ScheduleOptions options{.duplicates = m_options.messages, .usualFirst = true, .maxRuns = m_options.mostRuns};
-    m_report.omitsDuplicates = !options.duplicates;
-    m_search = std::make_unique<ScheduleSearch>(lossyOf(m_base), options, m_folder, m_pool, runsAtATime);
-    connect(m_search.get(), &ScheduleSearch::progressed, this, [this](int runs, int open) { Q_EMIT progressed(AttackKind::Messages, runs, open); });
-    connect(m_search.get(), &ScheduleSearch::broke, this, [this](const Enactment &how, Verdict verdict) {
-        Q_EMIT found({AttackKind::Messages, verdict, 1, how});
-    });
-    connect(m_search.get(), &ScheduleSearch::finished, this, [this](const ScheduleReport &report) {
-        m_search.reset();
-        takeLosses(report);
-    }, Qt::QueuedConnection);
-    m_search->start();
-}
-
-void Attack::takeLosses(const ScheduleReport &all)
-{
-    const auto bad = badOf(all);
-    m_report.error = all.error;
-    AttackPart part{AttackKind::Messages, all.schedules, 0, all.runs, all.complete};
-    QList<Case> cases;
-    for (const ScheduleClass &one : bad) {
-        part.broken += one.schedules;
-        Case example{QStringLiteral("shortest-message-%1").arg(verdictId(one.verdict)), lossyOf(m_base)};
-        example.experiment.schedule = one.shortest;
-        cases.append(example);
-    }
-    m_report.parts.append(part);
-    run(cases, [this, bad](int, const Recording &recording, Verdict verdict) {
-        m_report.weaknesses.append({AttackKind::Messages, verdict, bad.value(verdict).schedules, enactmentOf(recording)});
-    }, [this] { cutPower(); });
-}
-
-void Attack::cutPower()
-{
-    if (!m_options.powerCuts || m_report.cancelled)
-        return end();
-    Experiment base = m_base;
-    base.fault.kind = Fault::Kind::PowerCut;
-    const QList<Case> cases = killPointCases(base);
-    m_report.parts.append({.kind = AttackKind::PowerCut});
-    run(cases, [this, count = int(cases.size())](int, const Recording &recording, Verdict verdict) {
-        AttackPart &part = m_report.parts.last();
-        const Moment last = endOf(recording);
-        const int outcomes = int(last.cut()->outcomes.size());
-        part.runs += outcomes > 1 ? 1 + outcomes : 1;
-        part.attacks += 1;
-        part.complete = part.attacks == count;
-        m_report.isCutSampled = m_report.isCutSampled || last.cut()->isSampled;
-        if (isBad(verdict)) {
-            part.broken += 1;
-            m_report.weaknesses.append({AttackKind::PowerCut, verdict, 1, enactmentOf(recording)});
-            Q_EMIT found(m_report.weaknesses.constLast());
-        }
-        Q_EMIT progressed(AttackKind::PowerCut, part.runs, count - int(part.attacks));
-    }, [this] { end(); });
-}
-
-void Attack::end()
-{
-    if (std::exchange(m_ended, true))
-        return;
-    m_executor.cancel();
+    m_report.error = coverage.error;
+    m_kinds.removeFirst();
+    if (!m_kinds.isEmpty() && !coverage.error && (!m_options.stopsAtFirst || m_report.weaknesses.isEmpty()))
+        return start();
     sortWeaknesses(m_report.weaknesses);
     Q_EMIT finished(m_report);
 }

@@ -1,12 +1,8 @@
 #pragma once
 
-#include "simulation/engine/enactment.h"
-#include "simulation/search/schedules.h"
+#include "simulation/search/faultrunner.h"
 
 #include <QMap>
-
-#include <functional>
-#include <memory>
 
 namespace retrylab {
 
@@ -16,7 +12,7 @@ enum class AttackKind {
     Race,        ///< Two clients send the same request at the same time: every schedule of their workers.
     RaceAndKill, ///< The same, and one of the workers dies, at every place of every schedule.
     Messages,    ///< One client, which asks twice at most; messages get lost, doubled and late.
-    PowerCut,    ///< One client; a simulated power cut at each kill point.
+    PowerCut,    ///< One client; a simulated power cut at each kill point and inside each commit.
 };
 
 /// How much of a kind was tried.
@@ -36,9 +32,7 @@ struct Weakness
     Verdict verdict = Verdict::Half;
     double attacks = 0;  ///< So many of this kind end so.
     Enactment shortest;  ///< The shortest of them, as it was really run.
-
-    /// To run the same again on another file: the kill point or the schedule is in it.
-    Experiment experiment() const;
+    QString killPoint = {}; ///< Its ID, unless the fault is in the schedule.
 };
 
 /// A kill after which the data is correct, but the client's last attempt is refused.
@@ -61,7 +55,6 @@ struct AttackReport
     QMap<int, Unanswered> unanswered;  ///< By index in killPointCases().
     std::optional<ReplyKind> replyWithoutKill; ///< Set if a failing service alone leaves the client without a result.
     int attempts = 0;                  ///< Per client, at most.
-    bool cancelled = false;
     std::optional<Error> error;
 
     int runs() const; ///< Real runs. attacks() also counts the schedules that merged states stand for.
@@ -91,9 +84,10 @@ struct AttackOptions
 {
     AttackKind last = AttackKind::RaceAndKill; ///< After these it is over.
     /// A long design has too many schedules: after so many runs of races it is given up, and the report says so.
-    int mostRuns = 6000;
+    int mostRuns = kMaxInterleavingRuns;
     bool messages = false; ///< After all that, AttackKind::Messages.
     bool powerCuts = false; ///< Last of all, AttackKind::PowerCut.
+    bool stopsAtFirst = false; ///< It ends as soon as it has a counterexample.
 };
 
 /// Attacks a design with real processes, and looks for the shortest way to break it. Same thread as its pool; needs an
@@ -104,39 +98,27 @@ class Attack : public QObject
 public:
     /// base: design, file settings, and whether the receiver of mails recognises them. Files are made in folder, which must exist and be empty. The pool must outlive the
     /// attack.
-    Attack(const Experiment &base, const AttackOptions &options, QString folder, WorkerPool &pool);
-    ~Attack() override;
+    Attack(const Experiment &base, const AttackOptions &options, const QString &folder, WorkerPool &pool);
 
     void start();
-    /// finished() follows with what has been found so far.
-    void cancel();
 
 Q_SIGNALS:
     /// open: known and not yet tried; in a race more may be found.
     void progressed(retrylab::AttackKind kind, int runs, int open);
-    /// A way to break it, as soon as there is one. The report may have a shorter one instead, and knows how many end so.
-    void found(const retrylab::Weakness &weakness);
     void finished(const retrylab::AttackReport &report);
 
 private:
-    using Take = std::function<void(int index, const Recording &, Verdict)>;
-    void run(const QList<Case> &cases, const Take &take, const std::function<void()> &then);
-    void race();
-    void takeRaces(const ScheduleReport &all);
-    void loseMessages();
-    void takeLosses(const ScheduleReport &all);
-    void cutPower();
-    void end();
+    void crash(const FaultPlan &plan);
+    void takeCrash(const Case &one, const RunResult &run);
+    void interleave(const Experiment &experiment, ScheduleOptions options);
+    void takeInterleavings(const FaultCoverage &coverage, bool hasKills);
+    void continueAfter(const FaultCoverage &coverage);
 
     Experiment m_base;
     AttackOptions m_options;
-    QString m_folder;
-    WorkerPool &m_pool;
-    RunExecutor m_executor;
-    std::unique_ptr<ScheduleSearch> m_search;
+    QList<AttackKind> m_kinds; ///< The first is running. Race includes RaceAndKill, because one search covers both.
+    FaultRunner m_runner;
     AttackReport m_report;
-    std::optional<ScheduleReport> m_races; ///< Of all schedules without a kill, when they have been tried.
-    bool m_ended = false;
 };
 
 } // namespace retrylab

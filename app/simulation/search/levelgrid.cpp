@@ -44,21 +44,6 @@ void mergeIntoCell(LevelGrid::Cell &cell, const Experiment &experiment, const Mo
     stableSort(cell.verdicts, [](Verdict one, Verdict other) { return worse(other, one) != other; });
 }
 
-/// The places inside the steps of the workers' first attempts.
-QList<FaultPlace> placesInsideCommits(const Recording &probe)
-{
-    QList<FaultPlace> places;
-    for (const Event &event : probe.events) {
-        if (event.kind != EventKind::StepDone || event.relay || event.tryNo > 1)
-            continue;
-        for (const int op : decisiveOperations(event.facts->ops)) {
-            if (const FaultPlace place = FaultPlace::insideStep(event.step, op); !places.contains(place))
-                places << place;
-        }
-    }
-    return places;
-}
-
 } // namespace
 
 bool LevelGrid::isComplete() const
@@ -75,7 +60,6 @@ QString LevelGrid::columnLabel(qsizetype column) const
 
 void LevelGridSearch::start(const QList<Case> &columns, const Progress &progress)
 {
-    m_executor.cancel();
     m_progress = progress;
     m_grid = {columns, {LevelGrid::Row()}};
     m_grid.columns.append({QStringLiteral("inside-commit"), columns.constFirst().experiment});
@@ -96,67 +80,31 @@ void LevelGridSearch::start(const QList<Case> &columns, const Progress &progress
         }
     }
     progress(m_grid);
-    for (qsizetype row = 0; row < m_grid.rows.size(); ++row) {
-        for (qsizetype column = 0; column < m_grid.killPointCount(); ++column)
-            runCrash(m_grid.rows[row].cells[column].experiment, row, column, std::make_shared<PendingCell>());
-        runInsideCommits(row);
-    }
+    runRow(0);
 }
 
-/// The cell is filled in when its last run has been used.
-void LevelGridSearch::submit(const Experiment &experiment, qsizetype row, qsizetype column, const Pending &pending,
-                             const std::function<void(const RunResult &)> &use)
+/// The last cell's own experiment has no place, so it stands for a design in which no crash inside a commit is possible.
+void LevelGridSearch::runRow(qsizetype row)
 {
-    ++pending->runs;
-    const auto finished = [this, row, column, pending, use](const RunResult &result) {
-        const Progress progress = m_progress; // It may destroy the search.
-        if (!result.end.hasEnded()) {
-            m_executor.cancel();
-            return progress(result.error.value_or(Error{ErrorCode::Protocol, {}, {}}));
-        }
-        use(result);
-        if (--pending->runs > 0)
-            return;
-        m_grid.rows[row].cells[column] = pending->result;
-        progress(m_grid);
+    const QList<LevelGrid::Cell> &cells = m_grid.rows[row].cells;
+    m_insideCommits = cells.constLast();
+    FaultPlan plan = firstCommitsPlan(m_insideCommits.experiment);
+    for (const LevelGrid::Cell &cell : cells)
+        plan.cases << Case{{}, cell.experiment};
+    const auto take = [this, row, column = qsizetype(0)](const Case &one, const RunResult &run) mutable {
+        if (column == m_grid.killPointCount())
+            return mergeIntoCell(m_insideCommits, one.experiment, run.end);
+        mergeIntoCell(m_grid.rows[row].cells[column++], one.experiment, run.end);
+        m_progress(m_grid);
     };
-    m_executor.submit({experiment, finished});
-}
-
-void LevelGridSearch::runCrash(const Experiment &experiment, qsizetype row, qsizetype column, const Pending &pending)
-{
-    submit(experiment, row, column, pending,
-           [experiment, pending](const RunResult &result) { mergeIntoCell(pending->result, experiment, result.end); });
-}
-
-/// Runs without a crash show where the commits sync. SQLite runs a WAL's checkpoint inside a commit too.
-void LevelGridSearch::runInsideCommits(qsizetype row)
-{
-    const qsizetype column = m_grid.killPointCount();
-    QList<Experiment> probes{m_grid.rows[row].cells[column].experiment};
-    if (const FileSettings file = probes.constFirst().file; file.journal == Journal::Wal && !file.checkpointsEachCommit)
-        probes.emplaceBack(Experiment(probes.constFirst())).file.checkpointsEachCommit = true;
-    const auto pending = std::make_shared<PendingCell>();
-    for (const Experiment &probe : std::as_const(probes)) {
-        submit(probe, row, column, pending, [this, probe, row, column, pending](const RunResult &result) {
-            mergeIntoCell(pending->result, probe, result.end);
-            Experiment crash = probe;
-            for (const FaultPlace &place : placesInsideCommits(result.recording)) {
-                crash.fault.place = place;
-                runCrash(crash, row, column, pending);
-            }
-        });
-    }
-}
-
-QList<int> decisiveOperations(const QList<FileOp> &ops)
-{
-    QList<int> indices;
-    for (int op = int(ops.size()) - 1; op >= 0; --op) {
-        if (ops[op].kind == FileOpKind::Sync || (indices.isEmpty() && ops[op].isOwnCall()))
-            indices.prepend(op);
-    }
-    return indices;
+    m_runner.start(plan, take, [this, row](const FaultCoverage &coverage) {
+        if (coverage.error)
+            return m_progress(*coverage.error);
+        m_grid.rows[row].cells.last() = m_insideCommits;
+        m_progress(m_grid);
+        if (row + 1 < m_grid.rows.size())
+            runRow(row + 1);
+    });
 }
 
 QList<Case> levelGridColumns(const Experiment &base)

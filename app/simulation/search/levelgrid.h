@@ -1,6 +1,6 @@
 #pragma once
 
-#include "simulation/engine/runexecutor.h"
+#include "simulation/search/faultrunner.h"
 
 namespace retrylab {
 
@@ -38,37 +38,24 @@ struct LevelGrid
 class LevelGridSearch
 {
 public:
-    /// Called with the empty grid, and after each cell. After an error it is not called again.
+    /// Called with the empty grid, and after each cell. After an error it is not called again. It must not destroy the search.
     using Progress = std::function<void(const Result<LevelGrid> &)>;
 
     /// The folder must exist. The pool must outlive the search.
-    LevelGridSearch(const QString &folder, WorkerPool &pool) : m_executor(folder, pool) {}
+    LevelGridSearch(const QString &folder, WorkerPool &pool) : m_runner(folder, pool) {}
 
-    /// The columns give the design, the journal mode and the kill points. There must be at least one.
+    /// Call it once. The columns give the design, the journal mode and the kill points. There must be at least one.
     void start(const QList<Case> &columns, const Progress &progress);
 
 private:
-    /// The runs of a cell that have not been merged into it yet.
-    struct PendingCell
-    {
-        LevelGrid::Cell result;
-        int runs = 0;
-    };
-    using Pending = std::shared_ptr<PendingCell>;
-
-    void submit(const Experiment &experiment, qsizetype row, qsizetype column, const Pending &pending,
-                const std::function<void(const RunResult &)> &use);
-    void runCrash(const Experiment &experiment, qsizetype row, qsizetype column, const Pending &pending);
-    void runInsideCommits(qsizetype row);
+    void runRow(qsizetype row);
 
     LevelGrid m_grid;
     Progress m_progress;
-    RunExecutor m_executor;
+    FaultRunner m_runner;
+    LevelGrid::Cell m_insideCommits; ///< Of the current row, until its last run has ended.
 };
 
-/// The file operations of a step before which a cut is tested. Until the next fsync, each write only adds possible disk states,
-/// so a cut before each fsync and before the last operation covers the others.
-QList<int> decisiveOperations(const QList<FileOp> &ops);
 /// Every kill point of the design, with the sweepSettings() of `base`.
 QList<Case> levelGridColumns(const Experiment &base);
 /// Runs the whole search in a local event loop.

@@ -248,10 +248,6 @@ void ScheduleSearch::take(const RunResult &run)
     edge.left = run.end.counts();
     if (before)
         note(from, before->permutation.toCanonical(before->chosen), edge);
-    if (isBad(edge.verdict) && !m_bad.contains({edge.verdict, killed})) {
-        m_bad.append({edge.verdict, killed});
-        Q_EMIT broke(enactmentOf(run.recording, decisions), edge.verdict, killed);
-    }
     Q_EMIT runEnded(run);
 }
 
@@ -382,6 +378,8 @@ void ScheduleSearch::tell(const ScheduleReport &report)
         experiment.schedule = report.classes[i].shortest;
         const auto keep = [this, told, i](const RunResult &run) {
             told->classes[i].story = enactmentOf(run.recording, run.decisions);
+            if (run.error)
+                told->error = run.error;
             if (m_executor.isIdle())
                 Q_EMIT finished(*told);
         };

@@ -81,8 +81,6 @@ public:
 Q_SIGNALS:
     /// open: places known and not yet tried; more may be found.
     void progressed(int runs, int open);
-    /// A run has ended badly as none did before it with a kill, or none without one. There may be a shorter one.
-    void broke(const retrylab::Enactment &how, retrylab::Verdict verdict, bool isKilled);
     /// A run has reached its end. Every possible end is reported at least once. The receiver may call cancel().
     void runEnded(const retrylab::RunResult &run);
     /// Where kills are asked for: all that there is without one.
@@ -150,7 +148,6 @@ private:
     QList<Branch> m_open;
     QList<Branch> m_kills; ///< Those that are kills, until there is nothing else to try.
     QList<Detour> m_detours; ///< Not taken yet: what they lead to may still come out by itself.
-    QList<std::pair<Verdict, bool>> m_bad; ///< Ends of broke().
     bool m_isKilling = false; ///< All without a kill has been tried.
     QHash<QByteArray, int> m_stateOfKey;
     QList<State> m_states;

@@ -51,8 +51,8 @@ private Q_SLOTS:
     void fewerRunsFindTheSameEnds()
     {
         const auto check = GuaranteeCheck::of(CheckKind::KillsInWorkerRace, *findDesign(u"one-commit"), {});
-        const Found exact = search(*interleavedExperiment(check), {});
-        const Found reduced = search(*interleavedExperiment(check), {.usualFirst = true, .onlyEnds = true});
+        const Found exact = search(*planOfCheck(check).interleaved, {});
+        const Found reduced = search(*planOfCheck(check).interleaved, {.usualFirst = true, .onlyEnds = true});
         QCOMPARE(reduced.ends, exact.ends);
         QVERIFY(reduced.report.complete && reduced.report.runs < exact.report.runs);
     }
@@ -79,7 +79,8 @@ private Q_SLOTS:
         QFETCH(const bool, racesRelays);
         QFETCH(const Journal, journal);
         const CheckKind kind = racesRelays ? CheckKind::KillsInRelayRace : CheckKind::KillsInWorkerRace;
-        const Experiment experiment = *interleavedExperiment(GuaranteeCheck::of(kind, *findDesign(design), {.journal = journal}));
+        const Experiment experiment = *planOfCheck(GuaranteeCheck::of(kind, *findDesign(design), {.journal = journal}))
+                                           .interleaved;
         const Found exact = search(experiment, {}), reduced = search(experiment, {.usualFirst = true, .onlyEnds = true});
         QVERIFY(exact.report.complete && reduced.report.complete && !exact.ends.isEmpty());
         QCOMPARE(reduced.ends, exact.ends);

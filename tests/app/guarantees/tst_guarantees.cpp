@@ -193,12 +193,15 @@ private Q_SLOTS:
         Experiment probe;
         probe.design = *findDesign(u"outbox");
         LabTest lab;
-        RunExecutor executor(lab.folder(), lab.pool());
+        FaultRunner runner(lab.folder(), lab.pool());
         QList<Experiment> cuts;
-        executor.submit({commitProbe(GuaranteeCheck::of(CheckKind::PowerCuts, probe.design, kDurable)),
-                         [&cuts](const RunResult &run) { cuts = cutsInsideCommits(run); },
-                         [](Run &run) { run.keepDecisions(); }});
-        QTRY_VERIFY(!cuts.isEmpty());
+        std::optional<FaultCoverage> coverage;
+        runner.start(
+            planOfCheck(GuaranteeCheck::of(CheckKind::PowerCuts, probe.design, kDurable)),
+            [&cuts](const Case &one, const RunResult &) { cuts << one.experiment; },
+            [&coverage](const FaultCoverage &all) { coverage = all; });
+        QTRY_VERIFY(coverage);
+        QVERIFY(coverage->isComplete);
         const Timeline run = LabTest().run(cuts.constLast());
         const auto &kill = run.latest().kill();
         QVERIFY(kill && kill->powerCut && kill->relay && kill->op >= 0);
@@ -240,7 +243,9 @@ private Q_SLOTS:
     void keysExpireInEveryStoreButNotBefore()
     {
         QFETCH(const QString, design);
-        Experiment late = checkCases(GuaranteeCheck::of(CheckKind::Expiry, *findDesign(design), kDurable)).constFirst();
+        Experiment late = planOfCheck(GuaranteeCheck::of(CheckKind::Expiry, *findDesign(design), kDurable))
+                              .cases.constFirst()
+                              .experiment;
         QCOMPARE(late.keepSeconds, 24 * 3600);
         const Timeline run = LabTest().run(late);
         const QList<Cause> causes = run.latest().assessment().worst().causes;

@@ -12,19 +12,13 @@ using namespace retrylab;
 
 namespace {
 
-/// cancelAfter: so many reports of progress; -1: never.
-AttackReport attack(const Experiment &base, const AttackOptions &options = {}, const QString &program = WorkerPool::defaultProgram(), int cancelAfter = -1)
+AttackReport attack(const Experiment &base, const AttackOptions &options = {}, const QString &program = WorkerPool::defaultProgram())
 {
     QTemporaryDir folder;
     WorkerPool pool(program, 0, true);
     Attack all(base, options, folder.path(), pool);
     std::optional<AttackReport> report;
-    int reports = 0;
     QObject::connect(&all, &Attack::finished, &all, [&](const AttackReport &found) { report = found; });
-    QObject::connect(&all, &Attack::progressed, &all, [&] {
-        if (reports++ == cancelAfter)
-            all.cancel();
-    }, Qt::QueuedConnection);
     all.start();
     [&] { QTRY_VERIFY(report); }();
     return report.value_or(AttackReport());
@@ -77,7 +71,7 @@ private Q_SLOTS:
         });
         QVERIFY(found != report.weaknesses.end());
         QVERIFY(found->attacks >= 1);
-        const Experiment again = found->experiment();
+        const Experiment again = found->shortest.recording.experiment;
         if (kind == AttackKind::Kill)
             QCOMPARE(killPointId(again.design, *again.fault.place.step()), killPoint);
         const auto rank = [](const Weakness &one) { return std::tuple(one.verdict == Verdict::Half, one.kind, one.shortest.turns.size()); };
@@ -143,12 +137,40 @@ private Q_SLOTS:
         QVERIFY(attackSummary(report).contains("KEY_TAKEN"));
     }
 
-    void cancelled()
+    /// With PERSIST at NORMAL, a finished commit is durable, but the journal is not synced in the right order.
+    void findsAFailureThatNeedsACutInsideACommit()
     {
-        for (int after : {0, 12}) { // Among the kills; among the races.
-            const AttackReport report = attack(LabTest::experiment(), {}, WorkerPool::defaultProgram(), after);
+        Experiment base = LabTest::experiment();
+        base.file = {Journal::Persist, Synchronous::Normal};
+        const AttackReport report = attack(base, {.last = AttackKind::Kill, .powerCuts = true});
+        QVERIFY(!report.error && report.parts.last().complete && !report.weaknesses.isEmpty());
+        for (const Weakness &one : report.weaknesses)
+            QVERIFY2(one.killPoint.startsWith("in-commit-"), qPrintable(one.killPoint));
+        QCOMPARE(report.weaknesses.first().verdict, Verdict::Corrupt);
+        QCOMPARE(LabTest().run(report.weaknesses.first().shortest.recording.experiment).latest().verdict(), Verdict::Corrupt);
+        base.file.synchronous = Synchronous::Full;
+        QVERIFY(attack(base, {.last = AttackKind::Kill, .powerCuts = true}).weaknesses.isEmpty());
+    }
+
+    /// The first attempt is delayed, so the second one commits.
+    void cutsInsideTheCommitOfARetry()
+    {
+        Experiment base = LabTest::experiment();
+        base.file.synchronous = Synchronous::Normal;
+        base.firstTryDelayMs = 2 * base.policy.timeoutMs;
+        const AttackReport report = attack(base, {.last = AttackKind::Kill, .powerCuts = true});
+        QVERIFY(!report.error && report.parts.last().complete);
+        QVERIFY(report.parts.last().attacks > report.parts.first().attacks);
+    }
+
+    void stopsAtTheFirstCounterexample()
+    {
+        for (const auto &[design, kind] : {std::pair(u"effect-first", AttackKind::Kill), {u"lookup-outside-no-key", AttackKind::Race}}) {
+            const AttackReport report = attack(LabTest::experiment(design), {.stopsAtFirst = true});
             QVERIFY(!report.error && !report.isComplete());
-            QVERIFY(!report.parts.isEmpty() && !report.parts.last().complete);
+            QCOMPARE(report.weaknesses.size(), 1);
+            QCOMPARE(report.weaknesses.first().kind, kind);
+            QCOMPARE(endOf(report.weaknesses.first().shortest.recording).verdict(), Verdict::Duplicate);
         }
     }
 
