@@ -85,7 +85,7 @@ struct Mistake
 struct Task
 {
     QList<FaultKind> means;   ///< Break: all that may be done to the run.
-    LessonRun solution;   ///< Break: the run with it. Mend: its design.
+    LessonRun solution;   ///< Break: a run that reaches the goal, shown in the lab if there is no `play`. Mend: its design.
     int fewest = 0;       ///< Acts or moves that it takes: the shortest way known.
     int mostMoves = 0;    ///< Mend: how deep "lessons check" searches for a solution. The learner has no limit.
     QList<Step> offered;  ///< Mend: steps that can be added.
@@ -93,8 +93,6 @@ struct Task
     QList<PuzzleMove> play;      ///< Break: the solution, move by move.
     bool resends = false;        ///< Break: a finished request can be sent again after a clock jump or a deletion.
     bool duplicates = true;      ///< Break: the message faults include duplication.
-    /// Break, before format 4: has `solution` instead of `play`, and `fewest` counts deviations from round-robin order.
-    bool isLegacy = false;
 };
 
 /// What the learner is asked. None carries its answer: a run gives it.
@@ -127,7 +125,6 @@ struct Lesson
     QString id;   ///< The folder's name; that of a teacher's lesson has the name of the folder above before it.
     QString folder;
     QString sum;  ///< Of what lesson.json says, however it is written: tells versions apart.
-    int format = 0;
     int level = 0; ///< 0: a lesson; 1 to 3: an exercise, easy to hard.
     QList<LessonRun> runs;
     QList<Question> questions;

@@ -36,8 +36,8 @@ QString problemOf(const Question &question, const Mistake &mistake, Findings fin
                                               : LessonText::tr("“%1” is not a wrong answer to question “%2”").arg(mistake.answer, question.id);
 }
 
-/// The known solution solves it, in as many acts or moves as the lesson says.
-QString problemOfTask(const Lesson &lesson, const Question &question, const Findings &findings)
+/// The stated solution solves it.
+QString problemOfTask(const Question &question, const Findings &findings)
 {
     const Finding found = findings.value(question.id);
     if (question.task.solution.id.isEmpty())
@@ -47,18 +47,17 @@ QString problemOfTask(const Lesson &lesson, const Question &question, const Find
             ? QString()
             : LessonText::tr("the solution to task “%1” fails testing: %2").arg(question.id, explainFinding(found, QStringLiteral("end")).title);
     }
-    if (const QString why = whyNotBroken(lesson, question, found.recording, endOf(found.recording)); !why.isEmpty())
-        return LessonText::tr("the solution to task “%1” does not reach the goal: %2").arg(question.id, why);
-    const int acts = recordOfBreak(lesson, question, found.recording).found.toInt();
-    return acts == question.task.fewest
-        ? QString()
-        : LessonText::tr("the solution to task “%1” has the wrong number of actions: expected %2, got %3").arg(question.id).arg(question.task.fewest).arg(acts);
+    const Moment end = endOf(found.recording);
+    if (isReached(question.wanted, end))
+        return {};
+    const QString result = QStringLiteral("%1 = %2").arg(factText(question.wanted.fact), valueText(question.wanted.fact, end));
+    return LessonText::tr("the solution to task “%1” does not reach the goal: %2").arg(question.id, result);
 }
 
 QString problemOf(const Lesson &lesson, const Question &question, const Findings &findings)
 {
     if (question.isTask())
-        return problemOfTask(lesson, question, findings);
+        return problemOfTask(question, findings);
     int right = 0, all = 0;
     if (question.kind == Question::Kind::KillPoint) {
         right = int(correctKillPoints(lesson, question, findings).size());

@@ -9,6 +9,7 @@
 #include "support/files/textfile.h"
 #include "support/i18n/contexts.h"
 #include "support/i18n/language.h"
+#include "support/upgrades/puzzleupgrade.h"
 
 #include <QCryptographicHash>
 #include <QDir>
@@ -148,8 +149,7 @@ Mistake readMistake(const Lesson &lesson, const Question &question, const QJsonV
     return mistake;
 }
 
-/// runs: those of the lesson, as they were written.
-Question readQuestion(const Lesson &lesson, const QJsonArray &runs, const QJsonValue &value, const QString &place, JsonProblems &problems)
+Question readQuestion(const Lesson &lesson, const QJsonValue &value, const QString &place, JsonProblems &problems)
 {
     JsonFields fields(value, place, problems);
     Question question;
@@ -184,7 +184,7 @@ Question readQuestion(const Lesson &lesson, const QJsonArray &runs, const QJsonV
         question.wanted.fact = {run, QStringLiteral("end"), QStringLiteral("verdict")};
         if (breaks) {
             question.wanted = conditionFrom(lesson, run + u'.' + wanted, fields, u"wanted");
-            readBreak(lesson, runs, fields, question);
+            readBreak(fields, question);
         } else {
             readRepair(lesson, fields, question);
         }
@@ -243,7 +243,7 @@ Result<Lesson> lessonFromTexts(const QString &folder, const QByteArray &json, co
     if (!object)
         return object.error();
     JsonProblems problems(file);
-    JsonFields fields(*object, {}, problems);
+    JsonFields fields(upgradePuzzles(*object), {}, problems);
     Lesson lesson;
     lesson.folder = folder;
     lesson.id = QFileInfo(folder).fileName();
@@ -254,7 +254,6 @@ Result<Lesson> lessonFromTexts(const QString &folder, const QByteArray &json, co
         return Error{ErrorCode::BadArgument, LessonText::tr("%1 requires a newer Retry Lab.").arg(file), {}};
     if (format == 0)
         fields.refuse(u"format", LessonText::tr("expected format version %1").arg(kLessonFormat));
-    lesson.format = int(format);
     lesson.level = fields.number(u"level", {0, 3}, 0);
     // The field no longer has an effect, but stored lessons have it.
     static const QStringList skills = QStringLiteral("commit record race outside retention power").split(u' ');
@@ -274,7 +273,7 @@ Result<Lesson> lessonFromTexts(const QString &folder, const QByteArray &json, co
     if (lesson.runs.isEmpty())
         fields.refuse(u"runs", LessonText::tr("a lesson needs at least one run"));
     for (const auto &[value, place] : fields.list(u"questions", kMostQuestions)) {
-        const Question question = readQuestion(lesson, object->value(u"runs").toArray(), value, place, problems);
+        const Question question = readQuestion(lesson, value, place, problems);
         if (std::any_of(lesson.questions.cbegin(), lesson.questions.cend(), [&](const Question &one) { return one.id == question.id; }))
             problems.refuse(place, LessonText::tr("“%1” is already in use").arg(question.id));
         lesson.questions.append(question);

@@ -5,7 +5,6 @@
 #include "course/lessons/tasks.h"
 #include "support/i18n/contexts.h"
 
-#include <algorithm>
 #include <string>
 #include <utility>
 
@@ -50,8 +49,8 @@ void readPuzzleRules(JsonFields &fields, Task &task)
 
 } // namespace
 
-/// "use": ["kill"], "acts": 1, "solution": {"kill": "before-reply"}
-void readBreak(const Lesson &lesson, const QJsonArray &runs, JsonFields &fields, Question &question)
+/// "use": ["kill"], "acts": 1, "duplicate": false, "solution": {…}
+void readBreak(JsonFields &fields, Question &question)
 {
     Task &task = question.task;
     for (const auto &[element, at] : fields.list(u"use", kMaxTaskFaults)) {
@@ -63,22 +62,12 @@ void readBreak(const Lesson &lesson, const QJsonArray &runs, JsonFields &fields,
     if (task.means.isEmpty())
         fields.refuse(u"use", LessonText::tr("a task must list at least one allowed action"));
     task.fewest = int(fields.number(u"acts", 1, kMaxTaskFaults, 0));
-    if (lesson.format >= 6 && fields.has(u"duplicate"))
+    if (fields.has(u"duplicate"))
         task.duplicates = fields.flag(u"duplicate");
-    if (lesson.format >= 4)
-        return readPuzzleRules(fields, task);
-    task.isLegacy = task.resends = true;
-    const QJsonObject solution = fields.value(u"solution").toObject();
-    if (solution.isEmpty())
-        return; // The solution is optional: a search can find one.
-    const auto given = std::find_if(lesson.runs.cbegin(), lesson.runs.cend(),
-                                    [&](const LessonRun &one) { return one.id == question.wanted.fact.run; });
-    if (given == lesson.runs.cend())
-        return; // The unknown run is reported elsewhere.
-    QJsonObject merged = runs.at(given - lesson.runs.cbegin()).toObject();
-    for (auto it = solution.begin(); it != solution.end(); ++it)
-        merged[it.key()] = it.value();
-    task.solution = readRun(merged, fields.place() + QStringLiteral(".solution"), fields.problems());
+    readPuzzleRules(fields, task);
+    if (!fields.has(u"solution"))
+        return;
+    task.solution = readRun(fields.value(u"solution"), fields.place() + QStringLiteral(".solution"), fields.problems());
     task.solution.id = question.id;
     task.solution.experiment.sharedRequest = true;
 }
@@ -90,7 +79,7 @@ void readRepair(const Lesson &lesson, JsonFields &fields, Question &question)
     task.mostMoves = int(fields.number(u"moves", 1, kMaxTaskMoves, 1));
     task.offered = readSteps(fields, u"offer");
     const QList<Step> solution = readSteps(fields, u"solution");
-    const int lease = lesson.format >= 5 ? int(fields.number(u"leaseSeconds", 1, Design::maxLeaseSeconds, 0)) : 0;
+    const int lease = int(fields.number(u"leaseSeconds", 1, Design::maxLeaseSeconds, 0));
     const LessonRun *given = lesson.run(question.wanted.fact.run);
     if (lease > 0 && (!solution.contains(Step::ReserveRecord) || (given && given->experiment.design.leaseSeconds > 0)))
         fields.refuse(u"leaseSeconds",

@@ -5,8 +5,8 @@
 
 namespace retrylab {
 
-/// Read the task fields of a "break" or "mend" question whose run is already set. `runs` is the lesson's raw JSON array.
-void readBreak(const Lesson &lesson, const QJsonArray &runs, JsonFields &fields, Question &question);
+/// Read the task fields of a "break" or "mend" question whose run is already set.
+void readBreak(JsonFields &fields, Question &question);
 void readRepair(const Lesson &lesson, JsonFields &fields, Question &question);
 
 } // namespace retrylab

@@ -53,30 +53,6 @@ Experiment givenFor(const Lesson &lesson, const Question &question)
     return given;
 }
 
-QString whyNotBroken(const Lesson &lesson, const Question &question, const Recording &run, const Moment &end)
-{
-    const Experiment given = givenFor(lesson, question);
-    Experiment titled = run.experiment;
-    titled.design.ownTitle = given.design.ownTitle; // The language may have changed.
-    if (!isOfSameServer(titled, given))
-        return LessonText::tr("This run uses a different server or different settings.");
-    for (FaultKind fault : faultsOf(run, given)) {
-        if (!question.task.means.contains(fault))
-            return LessonText::tr("Not allowed here: %1.").arg(faultKindText(fault));
-    }
-    if (!isReached(question.wanted, end)) {
-        return LessonText::tr("Not broken yet (%1: %2).")
-            .arg(factText(question.wanted.fact), valueText(question.wanted.fact, end));
-    }
-    return {};
-}
-
-AnswerRecord recordOfBreak(const Lesson &lesson, const Question &question, const Recording &run)
-{
-    const QList<FaultKind> faults = faultsOf(run, givenFor(lesson, question));
-    return {faultKindIds(faults), QString::number(faults.size()), true, 0, QDateTime::currentDateTimeUtc()};
-}
-
 QString originalRunId(const QString &questionId)
 {
     return questionId + QStringLiteral("@original");
@@ -166,13 +142,13 @@ bool isBetter(const Lesson &lesson, const Question &question, const AnswerRecord
 QString effortText(const Question &question, int effort)
 {
     const QString count = question.kind == Question::Kind::Break ? LessonText::tr("Decisions: %1") : LessonText::tr("Moves: %1");
-    const bool hasBest = question.task.fewest > 0 && !question.task.isLegacy;
+    const bool hasBest = question.task.fewest > 0;
     return count.arg(effort) + (hasBest ? u' ' + LessonText::tr("(best known: %1)").arg(question.task.fewest) : QString());
 }
 
 QString difficultyText(const Question &question)
 {
-    switch (question.task.isLegacy ? 0 : question.task.fewest) {
+    switch (question.task.fewest) {
     case 0: return {};
     case 1: return LessonText::tr("easy");
     case 2: return LessonText::tr("medium");
@@ -182,7 +158,7 @@ QString difficultyText(const Question &question)
 
 bool matchesBestKnown(const Question &question, int effort)
 {
-    return !question.task.isLegacy && effort <= question.task.fewest;
+    return effort <= question.task.fewest;
 }
 
 bool earnsStar(const Lesson &lesson, const Question &question, const AnswerRecord &record)

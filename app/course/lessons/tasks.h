@@ -13,10 +13,6 @@ Experiment givenFor(const Lesson &lesson, const Question &question);
 
 /// Break: whether the final state meets the goal. For a numeric goal, a larger value also counts.
 bool isReached(const Condition &wanted, const Moment &end);
-/// Break: why the run does not solve the task, in the current language; empty if it does.
-QString whyNotBroken(const Lesson &lesson, const Question &question, const Recording &run, const Moment &end);
-/// Break: the record for a run that solves the task.
-AnswerRecord recordOfBreak(const Lesson &lesson, const Question &question, const Recording &run);
 
 /// Repair: the ID of originalRun(). That of repairedRun() is the question's.
 QString originalRunId(const QString &questionId);

@@ -51,9 +51,7 @@ std::optional<int> Puzzle::remaining(FaultKind kind, const PuzzleState &state) c
 
 bool Puzzle::allows(FaultKind kind, const PuzzleState &state) const
 {
-    // Older tasks may rely on the lab's round-robin order, which the player now has to choose.
-    const bool isImplied = kind == FaultKind::Turns && task.isLegacy;
-    return (isImplied || task.means.contains(kind)) && remaining(kind, state).value_or(1) > 0;
+    return task.means.contains(kind) && remaining(kind, state).value_or(1) > 0;
 }
 
 std::optional<FaultKind> Puzzle::faultOf(const Choice &choice, const PuzzleState &state) const

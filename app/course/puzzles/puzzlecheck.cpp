@@ -178,10 +178,12 @@ PuzzleReport checkPuzzle(const Lesson &lesson, const Question &question, WorkerP
     const int limit = hasSolution ? task.fewest : std::numeric_limits<int>::max();
     const int maxRuns = canMergeStates(puzzle) ? options.maxSearchRuns : options.maxSearchRuns / 10;
     ShortestPlaySearch(puzzle, folder.path(), pool, limit).run(maxRuns, report);
+    // A search that stopped at its run limit does not refute a solution run, which problemsFound() verifies.
+    const bool isSolvable = hasSolution || report.shortest || (!task.solution.id.isEmpty() && report.lowerBound < limit);
     if (hasSolution && report.shortest) {
         report.problems
             << LessonText::tr("task “%1” can be solved with fewer actions: %2").arg(question.id).arg(report.lowerBound);
-    } else if (!hasSolution && !report.shortest && report.problems.isEmpty()) {
+    } else if (!isSolvable && report.problems.isEmpty()) {
         report.problems << LessonText::tr("no solution found for task “%1”; add one in the field “play”").arg(question.id);
     }
     return report;

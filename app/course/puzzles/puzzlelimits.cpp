@@ -90,11 +90,8 @@ QString faultPermission(FaultKind kind, const Puzzle &puzzle)
 
 QString permissionsText(const Puzzle &puzzle, const PuzzleState &state)
 {
-    QList<FaultKind> kinds = puzzle.task.means;
-    if (puzzle.task.isLegacy && !kinds.contains(FaultKind::Turns))
-        kinds << FaultKind::Turns;
     QStringList permissions;
-    for (const FaultKind kind : std::as_const(kinds)) {
+    for (const FaultKind kind : puzzle.task.means) {
         const QString permission = faultPermission(kind, puzzle);
         const auto left = puzzle.remaining(kind, state);
         permissions << (left ? LessonText::tr("%1 (%2 left)").arg(permission).arg(*left) : permission);

@@ -28,7 +28,7 @@ QString lastMoveText(const PuzzleState &state, const Recording &recording)
 std::optional<int> decisionsForStar(const Question &question)
 {
     const int fewest = question.task.fewest;
-    return fewest > 0 && matchesBestKnown(question, fewest) ? std::optional(fewest) : std::nullopt;
+    return fewest > 0 ? std::optional(fewest) : std::nullopt;
 }
 
 QString decisionsText(const Question &question, const PuzzleState &state)

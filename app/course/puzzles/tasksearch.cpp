@@ -7,47 +7,12 @@
 
 #include <QJsonArray>
 #include <QJsonDocument>
-#include <QJsonObject>
 
 #include <utility>
 
 namespace retrylab {
 
 namespace {
-
-QString textOf(const QJsonObject &solution)
-{
-    return QString::fromUtf8(QJsonDocument(solution).toJson(QJsonDocument::Compact));
-}
-
-/// The fields of a lesson's "solution": what differs from the given run.
-QJsonObject solutionOf(const FaultPlan &plan, const Experiment &given)
-{
-    QJsonObject solution;
-    if (plan.experiment.clients > given.clients)
-        solution[u"clients"] = plan.experiment.clients;
-    if (plan.experiment.firstTryDelayMs > given.firstTryDelayMs)
-        solution[u"firstTryDelayMs"] = plan.experiment.firstTryDelayMs;
-    if (!plan.experiment.schedule.isEmpty())
-        solution[u"schedule"] = scheduleText(plan.experiment.schedule);
-    const auto followUp = [](const QString &id, const QString &action) {
-        return QJsonObject{{QStringLiteral("id"), id}, {QStringLiteral("do"), action}};
-    };
-    QJsonArray then;
-    if (plan.waitSeconds > 0) {
-        QJsonObject wait = followUp(QStringLiteral("later"), QStringLiteral("wait"));
-        wait[u"seconds"] = plan.waitSeconds;
-        then << wait << followUp(QStringLiteral("again"), QStringLiteral("ask"));
-    }
-    for (int i = 1; i <= plan.deletions; ++i) {
-        then << followUp(QStringLiteral("deleted-%1").arg(i), QStringLiteral("delete-records"));
-        if (i < plan.deletions || !plan.endsWithDeletion)
-            then << followUp(QStringLiteral("retried-%1").arg(i), QStringLiteral("ask"));
-    }
-    if (!then.isEmpty())
-        solution[u"then"] = then;
-    return solution;
-}
 
 QString tooFewText(const Question &question, int moves)
 {
@@ -63,53 +28,6 @@ TaskSearch::TaskSearch(const Lesson &lesson, const Question &question, WorkerPoo
 
 TaskSearch::~TaskSearch() = default;
 
-void TaskSearch::start()
-{
-    if (m_question.kind == Question::Kind::Break)
-        searchFaults();
-    else
-        searchRepairs();
-}
-
-void TaskSearch::searchFaults()
-{
-    const auto isBroken = [this](const Moment &end) { return isReached(m_question.wanted, end); };
-    m_faultSearch = std::make_unique<MinimalFaultSearch>(givenFor(m_lesson, m_question), m_question.task.means, isBroken,
-                                                         m_folder.path(), m_pool);
-    // A stated solution is verified elsewhere, so look only for a shorter one. A count without a solution must be reached.
-    if (const Task &task = m_question.task; task.fewest > 0)
-        m_faultSearch->setMaxFaults(task.solution.id.isEmpty() ? task.fewest : task.fewest - 1);
-    // Queued, because the search is deleted in response.
-    connect(m_faultSearch.get(), &MinimalFaultSearch::finished, this, &TaskSearch::onFaultSearchFinished, Qt::QueuedConnection);
-    m_faultSearch->start();
-}
-
-void TaskSearch::onFaultSearchFinished(const FaultSearchReport &report)
-{
-    m_faultSearch.reset();
-    const int known = m_question.task.fewest;
-    if (report.error)
-        return Q_EMIT finished(report.error->text(), {});
-    if (!report.shortest && known > 0 && !m_question.task.solution.id.isEmpty())
-        return Q_EMIT finished({}, {});
-    if (!report.shortest && known > 0 && report.complete)
-        return Q_EMIT finished(tooFewText(m_question, known), {});
-    if (!report.shortest) {
-        const QString why = report.complete
-                                ? LessonText::tr("task “%1” cannot be solved with the allowed actions; runs tried: %2")
-                                : LessonText::tr("no solution found for task “%1”; runs tried: %2");
-        return Q_EMIT finished(why.arg(m_question.id).arg(report.runs), {});
-    }
-    if (report.shortest->faults == 0)
-        return Q_EMIT finished(LessonText::tr("task “%1” is already solved at the start").arg(m_question.id), {});
-    const QString shortest = QStringLiteral("\"acts\": %1, \"solution\": %2")
-                                 .arg(report.shortest->faults)
-                                 .arg(textOf(solutionOf(*report.shortest, givenFor(m_lesson, m_question))));
-    const QString
-        wrong = LessonText::tr("task “%1” can be solved with fewer actions: %2").arg(m_question.id).arg(report.shortest->faults);
-    Q_EMIT finished(report.shortest->faults < known ? wrong : QString(), shortest);
-}
-
 Experiment TaskSearch::experimentToRepair() const
 {
     Experiment given = originalRun(*m_lesson.run(m_question.wanted.fact.run), m_question).experiment;
@@ -119,7 +37,7 @@ Experiment TaskSearch::experimentToRepair() const
 }
 
 /// If the task offers a lease, this is repeated with the lease as the first move.
-void TaskSearch::searchRepairs()
+void TaskSearch::start()
 {
     const Experiment given = experimentToRepair();
     m_moves = m_addsLease ? 1 : 0;
@@ -144,7 +62,7 @@ void TaskSearch::addMove()
     if (task.fewest > 0 && m_moves >= task.fewest) {
         if (task.fewest == 1 || offeredLease(task) == 0 || std::exchange(m_addsLease, true))
             return Q_EMIT finished({}, {});
-        QMetaObject::invokeMethod(this, &TaskSearch::searchRepairs, Qt::QueuedConnection); // It replaces the calling filter.
+        QMetaObject::invokeMethod(this, &TaskSearch::start, Qt::QueuedConnection); // It replaces the calling filter.
         return;
     }
     if (m_moves > task.mostMoves)

@@ -3,16 +3,16 @@
 #include "course/lessons/lesson.h"
 #include "course/lessons/repairchecker.h"
 #include "course/puzzles/repairfilter.h"
-#include "simulation/search/minimalfaultsearch.h"
 
 #include <QStringList>
 
+#include <memory>
 #include <set>
 
 namespace retrylab {
 
-/// Solves a task as a learner would, but tries everything: whether it can be solved, whether it is solved already, and whether
-/// there is a shorter way than the known one. Same thread as its pool; needs an event loop.
+/// Searches the repairs of a repair task, to find out whether it can be solved, is solved already, or has a shorter solution than
+/// the stated one. It needs an event loop in the thread of its pool.
 class TaskSearch : public QObject
 {
     Q_OBJECT
@@ -29,10 +29,7 @@ Q_SIGNALS:
     void finished(const QString &problem, const QString &shortest);
 
 private:
-    void searchFaults();
-    void onFaultSearchFinished(const FaultSearchReport &report);
     Experiment experimentToRepair() const;
-    void searchRepairs();
     void addMove();
     void tryNextRepair();
     void takeRepair(const RepairResult &result, const std::optional<Error> &error);
@@ -40,8 +37,6 @@ private:
     const Lesson &m_lesson;
     const Question &m_question;
     WorkerPool &m_pool;
-    ScratchFolder m_folder;
-    std::unique_ptr<MinimalFaultSearch> m_faultSearch;
     std::unique_ptr<RepairChecker> m_repairChecker;
     std::unique_ptr<RepairFilter> m_filter;
     std::set<QList<Step>> m_reached; ///< Every list of steps within m_moves moves, valid or not.

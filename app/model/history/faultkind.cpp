@@ -18,20 +18,6 @@ struct FaultKindText
 constexpr std::array<QStringView, 6> kIds{u"kill",     u"clients", u"turns",
                                           u"messages", u"clock",   u"deletion"}; ///< Indexed by FaultKind.
 
-std::optional<FaultKind> faultKindOf(const Event &event)
-{
-    switch (event.kind) {
-    case EventKind::Killed: return FaultKind::Kill;
-    case EventKind::ServiceEnded: return event.signal != 0 ? std::optional(FaultKind::Kill) : std::nullopt;
-    case EventKind::MessageHeld: return FaultKind::Messages;
-    case EventKind::ClockMoved: return FaultKind::Clock;
-    case EventKind::RecordsDeleted: return FaultKind::Deletion;
-    default: break;
-    }
-    const bool isKill = event.instead == Choice::Kind::Kill; // Counted at its Killed event.
-    return event.instead && !isKill ? faultKindOf(*event.instead) : std::nullopt;
-}
-
 } // namespace
 
 std::optional<FaultKind> faultKindOf(Choice::Kind kind)
@@ -101,41 +87,6 @@ QString faultsText(const QList<FaultKind> &faults)
             parts << (count > 1 ? QStringLiteral("%1 × ").arg(count) : QString()) + faultKindText(kind);
     }
     return parts.join(QStringLiteral(", "));
-}
-
-QList<FaultKind> faultsOf(const Recording &run, const Experiment &given)
-{
-    QList<FaultKind> faults;
-    if (run.experiment.clients > given.clients)
-        faults << FaultKind::Clients;
-    if (run.experiment.firstTryDelayMs > given.firstTryDelayMs)
-        faults << FaultKind::Messages;
-    if (run.experiment.service == ServiceFate::Down && given.service != ServiceFate::Down)
-        faults << FaultKind::Kill;
-    for (const Event &event : run.events) {
-        if (const auto kind = faultKindOf(event))
-            faults << *kind;
-    }
-    return faults;
-}
-
-bool isOfSameServer(const Experiment &one, const Experiment &given)
-{
-    Experiment undisturbed = one;
-    undisturbed.clients = given.clients;
-    undisturbed.workers = given.workers;
-    undisturbed.fault.place = given.fault.place;
-    undisturbed.service = given.service;
-    undisturbed.fatefulCall = given.fatefulCall;
-    undisturbed.firstTryDelayMs = given.firstTryDelayMs;
-    undisturbed.schedule = given.schedule;
-    undisturbed.messages = given.messages;
-    undisturbed.askAgain = given.askAgain;
-    undisturbed.request = given.request;
-    undisturbed.emptyFirst = given.emptyFirst;
-    undisturbed.labSeconds = given.labSeconds;
-    undisturbed.madeFor = given.madeFor;
-    return undisturbed == given;
 }
 
 } // namespace retrylab

@@ -28,9 +28,4 @@ std::optional<QList<FaultKind>> faultKindsFromIds(const QString &ids);
 /// "kill a process, 2 × end a wait"
 QString faultsText(const QList<FaultKind> &faults);
 
-/// The faults injected into a run, one entry each. given is the experiment before the user changed anything.
-QList<FaultKind> faultsOf(const Recording &run, const Experiment &given);
-/// True if the experiments differ only in injected faults: they have the same server and file settings.
-bool isOfSameServer(const Experiment &one, const Experiment &given);
-
 } // namespace retrylab

@@ -160,7 +160,7 @@ private Q_SLOTS:
                  "mistakes": [{"answer": "lost", "see": "b.end", "because": ["a.end.jobs = %2"]}]},
                 {"id": "k", "killPointOf": "a", "wanted": "end.jobs = %2"},
                 {"id": "c", "choose": ["b", "a"], "wanted": "end.jobs = %2"},
-                {"id": "b", "break": "b", "wanted": "end.jobs = %2", "use": ["%3"], "acts": %2, "solution": {"kill": "%2"}},
+                {"id": "b", "break": "b", "wanted": "end.jobs = %2", "use": ["%3"], "acts": %2, "play": "1", "solution": {"kill": "%2"}},
                 {"id": "m", "mend": "b", "moves": %2, "offer": ["%4"], "solution": ["look-up", "insert-record", "insert-job", "reply"]},
                 {"id": "e", "explain": true}], "runs": [%5, {"id": "b", "design": "effect-first"}]})")
                                      .arg(level)
@@ -188,7 +188,7 @@ private Q_SLOTS:
             const Mistake &mistake = q[0].mistakes[0];
             QVERIFY(mistake.answer == "lost" && mistake.run == "b" && mistake.moment == "end" && mistake.because == QList{jobs});
             QVERIFY(q[1].wanted == jobs && q[2].wanted == jobs && q[2].runs == QStringList({"b", "a"}));
-            QVERIFY(q[3].task.means == QList{means} && q[3].task.fewest == n &&
+            QVERIFY(q[3].task.means.constFirst() == means && q[3].task.fewest == n &&
                     q[3].task.solution.experiment.fault.place.step() == n);
             QVERIFY(q[4].task.mostMoves == n && q[4].task.offered == QList{offered});
             QCOMPARE(q[4].task.solution.experiment.design.steps.value(1), Step::InsertRecord);

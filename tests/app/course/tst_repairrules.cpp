@@ -62,7 +62,7 @@ private Q_SLOTS:
         QVERIFY(earnsStar(*lesson, *lesson->task(), solved(solutionOf(*lesson))));
     }
 
-    void leaseNeedsFormat5AndASolution()
+    void leaseNeedsASolution()
     {
         const QByteArray task = R"("leaseSeconds": 9, "solution":
             ["look-up", "reserve-record", "begin-immediate", "insert-job", "finish-record", "commit", "reply"])";
@@ -71,7 +71,6 @@ private Q_SLOTS:
         QCOMPARE(offeredLease(lesson->task()->task), 9);
         QCOMPARE(lesson->task()->task.fewest, 1);
         QVERIFY(answerText(*lesson, *lesson->task(), solutionOf(*lesson)).endsWith("reply, with a lease"));
-        QVERIFY(!teachers(4, "in-progress-key", task));
         for (const auto &refused :
              {teachers(5, "in-progress-lease", task), teachers(5, "in-progress-key", R"("leaseSeconds": 9)")})
             QVERIFY(!refused && refused.error().text().contains("leaseSeconds"));

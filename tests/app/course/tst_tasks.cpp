@@ -81,52 +81,6 @@ private Q_SLOTS:
         QCOMPARE(movesBetween(stepsFromText(to), from), moves); // What a move has done, another one undoes.
     }
 
-    /// Each act counts once, however it was done; what a run does by itself is none.
-    void actsAreCounted_data()
-    {
-        QTest::addColumn<QString>("acts");
-        QTest::addColumn<std::function<void(Experiment &)>>("change");
-        const auto row = [](const char *name, const char *acts, const std::function<void(Experiment &)> &change) {
-            QTest::newRow(name) << QString::fromLatin1(acts) << change;
-        };
-        const auto schedule = [](const char *text) {
-            return [text](Experiment &one) { one.schedule = *scheduleFromText(QString::fromLatin1(text)); };
-        };
-        row("nothing", "", [](Experiment &) {});
-        row("killed", "kill", [](Experiment &one) { one.fault.place = FaultPlace::beforeStep(2); });
-        row("a slow first try", "messages", [](Experiment &one) { one.firstTryDelayMs = 5000; });
-        row("a second client", "clients", [](Experiment &one) { one.clients = 2; });
-        row("a second client, out of turn", "clients,turns", [&](Experiment &one) {
-            one.clients = 2;
-            schedule("1 1")(one);
-        });
-        row("the turns that come anyway", "clients", [&](Experiment &one) {
-            one.clients = 2;
-            schedule("1 2 1 2")(one);
-        });
-        row("a lost reply", "messages", [&](Experiment &one) {
-            one.messages = true;
-            schedule("a1 1 1 1 1 1 1 xr1")(one);
-        });
-    }
-    void actsAreCounted()
-    {
-        QFETCH(QString, acts);
-        QFETCH(std::function<void(Experiment &)>, change);
-        Experiment given = LabTest::experiment(u"one-commit");
-        given.sharedRequest = true;
-        Experiment done = given;
-        change(done);
-        done.workers = done.clients;
-        LabTest lab;
-        const Timeline timeline = lab.run(done);
-        const Recording run{timeline.experiment(), lab.file(), timeline.events()};
-        QCOMPARE(faultKindIds(faultsOf(run, given)), acts);
-        QVERIFY(isOfSameServer(done, given));
-        done.design = *findDesign(u"effect-first");
-        QVERIFY(!isOfSameServer(done, given));
-    }
-
     /// What the built-in tasks say of their shortest way is what a search finds that does not know it.
     void searchFindsTheKnownWay_data()
     {
@@ -255,32 +209,6 @@ private Q_SLOTS:
         QCOMPARE(underSameFault(experiment, failure).fault.place.step().value_or(-1), mapped);
     }
 
-    void searchSolvesTasksOfFormat3()
-    {
-        for (const char *use : {"kill", "messages", "clients"}) {
-            const auto lesson = readTask(
-                R"("design": "effect-only")",
-                QByteArray(R"("break": "main", "wanted": "end.jobs = 2", "use": ["USE"])").replace("USE", use));
-            QVERIFY(lesson);
-            QVERIFY2(solve(*lesson).shortest.startsWith(QStringLiteral("\"acts\": 1,")), use);
-        }
-    }
-
-    void searchDeletesRecords()
-    {
-        for (const auto &[goal, actions] : {std::pair("end.jobs = 2", 1), {"end.jobs = 3", 2}, {"end.verdict = half", 1}}) {
-            const QByteArray run = R"("design": "one-commit")";
-            const QByteArray task = QByteArray(R"("break": "main", "use": ["deletion"], "wanted": "GOAL")").replace("GOAL", goal);
-            const auto lesson = readTask(run, task);
-            QVERIFY(lesson);
-            const Solved solved = solve(*lesson);
-            QCOMPARE(solved.problem, QString());
-            QCOMPARE(solved.shortest.count(QStringLiteral("delete-records")), actions);
-            const QByteArray solution = solved.shortest.sliced(solved.shortest.indexOf(u'{')).toUtf8();
-            QVERIFY(readTask(run, task + ", \"acts\": " + QByteArray::number(actions) + ", \"solution\": " + solution));
-        }
-    }
-
     void badTasksAreNamed_data()
     {
         QTest::addColumn<QByteArray>("run");
@@ -289,19 +217,9 @@ private Q_SLOTS:
         const auto row = [](const char *name, const char *run, const char *question, const char *problem) {
             QTest::newRow(name) << QByteArray(run) << QByteArray(question) << QString::fromLatin1(problem);
         };
-        const char *right = R"("design": "one-commit")", *broken = R"("design": "effect-only")";
+        const char *right = R"("design": "one-commit")";
         const char
             *late = R"("design": {"id": "s", "recordKey": true, "steps": ["begin-immediate", "insert-job", "commit", "reply"]})";
-        row("cannot be broken", right, R"("break": "main", "wanted": "end.jobs = 2", "use": ["kill"])",
-            "cannot be solved with the allowed actions");
-        row("only said to break", right, R"("break": "main", "wanted": "end.jobs = 2", "use": ["kill"], "acts": 1)",
-            "cannot be solved within the move limit of 1");
-        row("takes more than is said", broken, R"("break": "main", "wanted": "end.jobs = 3", "use": ["kill"], "acts": 1)",
-            "cannot be solved within the move limit of 1");
-        row("broken already", broken, R"("break": "main", "wanted": "end.jobs = 1", "use": ["kill"])",
-            "already solved at the start");
-        row("broken with less", broken, R"("break": "main", "wanted": "end.jobs = 2", "use": ["kill"], "acts": 2)",
-            "with fewer actions: 1");
         row("cannot be mended", late, R"("mend": "main", "moves": 1)", "cannot be solved within the move limit of 1");
         row("whole already", right, R"("mend": "main", "moves": 1)", "already solved at the start");
     }
@@ -314,22 +232,6 @@ private Q_SLOTS:
         QVERIFY2(lesson, qPrintable(lesson ? QString() : lesson.error().text()));
         const QString found = solve(*lesson).problem;
         QVERIFY2(found.contains(problem), qPrintable(found));
-    }
-
-    /// It broke, but not as the task allows.
-    void onlyWhatIsAllowedCounts()
-    {
-        const auto lesson = readTask(R"("design": "effect-only")",
-                                     R"("break": "main", "wanted": "end.jobs = 2", "use": ["messages"])");
-        QVERIFY(lesson);
-        Experiment killed = givenFor(*lesson, *lesson->task());
-        killed.fault.place = FaultPlace::beforeStep(killed.design.killPointCount() - 1);
-        LabTest lab;
-        const Timeline timeline = lab.run(killed);
-        QCOMPARE(timeline.latest().counts().jobs, 2);
-        const Recording run{timeline.experiment(), lab.file(), timeline.events()};
-        QCOMPARE(whyNotBroken(*lesson, *lesson->task(), run, timeline.latest()), "Not allowed here: kill a process.");
-        QVERIFY(!effortOf(*lesson, *lesson->task(), recordOfBreak(*lesson, *lesson->task(), run)));
     }
 
     void aLessonIsFinishedOnceEveryQuestionIsGraded()

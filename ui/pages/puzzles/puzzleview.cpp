@@ -140,7 +140,7 @@ void PuzzleView::showHint()
 void PuzzleView::showSolution()
 {
     Q_EMIT worked(*m_question, {.viewedSolution = true});
-    if (m_puzzle.task.isLegacy)
+    if (m_puzzle.task.play.isEmpty())
         Q_EMIT replayRequested(m_puzzle.task.solution.experiment);
     else
         restart(true);

@@ -37,7 +37,7 @@ Q_SIGNALS:
     void entered(const retrylab::Question &question, const retrylab::AnswerDraft &draft);
     void solved(const retrylab::Question &question, const retrylab::AnswerRecord &record);
     void nextRequested();
-    /// The solution of an older task is an experiment for the lab page.
+    /// A solution that is stated as a run, not as moves, is shown on the lab page.
     void replayRequested(const retrylab::Experiment &experiment);
 
 protected:

@@ -851,6 +851,28 @@ private Q_SLOTS:
         QCOMPARE(scoreOf("mine/1"), QStringLiteral("✓"));
     }
 
+    void aPuzzleOfFormat3IsSolvedAndShowsItsSolution()
+    {
+        const QDir folder(m_folder->filePath("mine/1"));
+        QVERIFY(folder.mkpath("."));
+        QVERIFY(writeWhole(folder.filePath("lesson.json"),
+                           R"({"format": 3, "runs": [{"id": "main", "design": "effect-only"}], "questions": [
+            {"id": "a", "break": "main", "wanted": "end.jobs = 2", "use": ["kill"], "acts": 1, "solution": {"kill": "before-reply"}}]})"));
+        QVERIFY(writeWhole(folder.filePath("en.md"), "# T\n## question a\nDo it.\n"));
+        openLesson(QStringLiteral("01-first-request"));
+        m_window->useLessons(m_folder->filePath("mine"));
+        QTRY_COMPARE(find<LessonPage>()->lesson()->id, "mine/1");
+        QTRY_VERIFY(find<PuzzleView>() && !puzzle().state().isOver());
+        play("1 k1 c1 2");
+        QCOMPARE(scoreOf("mine/1"), QStringLiteral("✓"));
+        const QSignalSpy replayed(&puzzle(), &PuzzleView::replayRequested);
+        click<QToolButton>("puzzleSolution");
+        QCOMPARE(replayed.size(), 1);
+        const auto solution = replayed[0][0].value<Experiment>();
+        QCOMPARE(solution.design.id, "effect-only");
+        QCOMPARE(solution.fault.place.step().value_or(-1), 1);
+    }
+
     void questionsAppearOneAtATime()
     {
         openWindow({1024, 768});
