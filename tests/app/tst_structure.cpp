@@ -53,7 +53,7 @@ class TestStructure : public QObject
         {"app/simulation", {{"lab"}, {"search"}, {"engine"}, {"worker"}}},
         {"app/model", {{"history"}, {"state"}, {"events"}, {"experiment"}, {"design"}}},
         {"app/storage", {{"durability", "services"}, {"labfile"}}},
-        {"app/support", {{"files"}, {"platform"}, {"base", "i18n"}}}};
+        {"app/support", {{"upgrades"}, {"files"}, {"platform"}, {"base", "i18n"}}}};
     /// Includes that the layers would allow: from a folder, into a folder.
     const QList<std::pair<QString, QString>> m_forbidden{{"app/simulation/engine/", "app/narration/"},
                                                          {"app/simulation/worker/", "app/narration/"},

@@ -3,8 +3,22 @@
 #include "model/events/event.h"
 #include "model/events/reportjson.h"
 
-// The JSON fields of events in run files. A released key never changes.
+// The JSON fields of events in run files.
 namespace retrylab {
+
+template<>
+inline QJsonValue jsonOf<FileJson>(const HarmSet &harms)
+{
+    return jsonOf(harms.values());
+}
+template<>
+inline bool readJson<FileJson>(const QJsonValue &json, HarmSet &harms)
+{
+    QList<Verdict> list;
+    const bool isRead = readJson(json, list);
+    harms = list;
+    return isRead && harms.values().size() == list.size();
+}
 
 /// Without the bytes that were written.
 template<typename Archive>
@@ -183,9 +197,13 @@ void fields(Archive &archive, CutOutcome &one)
     archive(u"chargesAfterKill", one.result.outsideAfterKill.charges);
     archive(u"mails", one.result.outside.mails);
     archive(u"charges", one.result.outside.charges);
-    archive(u"missingEvidence", one.missingEvidence, Qualifier::None);
+    archive(u"qualifierAfterKill", one.result.detailAfterKill.qualifier);
+    archive(u"copiesAfterKill", one.result.detailAfterKill.copies, Judgement().copies);
+    archive(u"otherHarmsAfterKill", one.result.detailAfterKill.otherHarms);
+    archive(u"missingEvidence", one.result.detail.qualifier);
+    archive(u"copies", one.result.detail.copies, Judgement().copies);
+    archive(u"otherHarms", one.result.detail.otherHarms);
     archive(u"causes", one.causes);
-    archive(u"otherHarms", one.otherHarms);
 }
 
 template<typename Archive>

@@ -138,8 +138,6 @@ void fields(Archive &archive, Experiment &e)
     archive(u"askAgain", e.askAgain, true);
     archive(u"labSeconds", e.labSeconds);
     archive(u"schedule", e.schedule);
-    bool hasSchedule = !e.schedule.isEmpty(); // Earlier releases need this flag to follow a schedule. It is ignored when read.
-    archive(u"countedClock", hasSchedule);
     archive(u"script", e.script);
 }
 

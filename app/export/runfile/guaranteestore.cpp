@@ -12,9 +12,7 @@ void fields(Archive &archive, Counterexample &failure)
     archive(u"verdict", failure.harm.verdict);
     archive(u"qualifier", failure.harm.qualifier);
     archive(u"copies", failure.harm.copies);
-    QList<Verdict> otherHarms = failure.harm.otherHarms.values();
-    archive(u"otherHarms", otherHarms);
-    failure.harm.otherHarms = otherHarms;
+    archive(u"otherHarms", failure.harm.otherHarms);
 }
 
 template<typename Archive>

@@ -5,7 +5,6 @@
 #include "model/history/moment.h"
 #include "model/history/runfacts.h"
 #include "model/history/safety.h"
-#include "model/history/trafficscore.h"
 #include "support/files/atomicwrite.h"
 #include "support/files/filekind.h"
 #include "support/files/textfile.h"
@@ -35,7 +34,6 @@ struct RunFileText
 constexpr QByteArrayView kElement = pageRunsMark, kElementEnd{"</script>"};
 /// Bytes in one part, before and after compression.
 constexpr qsizetype kPart = 256 * 1024, kLongestPart = kPart + 1024;
-constexpr int kCompressedPageVersion = 11;
 constexpr qsizetype kMaxParts = maxRunFileBytes / kPart;
 
 Error loadError(const QString &path, const QString &why)
@@ -66,7 +64,7 @@ RunPayload payloadOfPage(const QByteArray &page)
         return {};
     const int version = bytes.mid(from, text - from).toInt();
     const QByteArray data = bytes.mid(text + 2, to - text - 2);
-    const bool isCompressed = version >= kCompressedPageVersion && data.startsWith('"');
+    const bool isCompressed = data.startsWith('"');
     return {version, isCompressed ? QByteArray::fromBase64(data) : data, isCompressed}; // Decoding skips the quotes.
 }
 
@@ -78,74 +76,6 @@ RunPayload payloadOfFile(const QByteArray &bytes)
     return {bytes.mid(runFileMark.size(), end - runFileMark.size()).toInt(), bytes.mid(end + 1)};
 }
 
-bool storesMissingEvidence(const Event &event)
-{
-    return event.cut &&
-           std::ranges::any_of(event.cut->outcomes, [](const CutOutcome &one) { return one.missingEvidence != Qualifier::None; });
-}
-
-bool storesHarmsOfCut(const Event &event)
-{
-    return event.cut && std::ranges::any_of(event.cut->outcomes, [](const CutOutcome &one) {
-               return !one.causes.isEmpty() || !one.otherHarms.isEmpty() || one.result.verdict == Verdict::ReusedId ||
-                      one.result.verdictAfterKill == Verdict::ReusedId;
-           });
-}
-
-bool baselineHas(const Recording &run, const QList<RequestState> &states)
-{
-    return run.baseline &&
-           std::ranges::any_of(states, [&run](RequestState state) { return run.baseline->score.count(state) > 0; });
-}
-
-bool needsVersion8(const Recording &run)
-{
-    return std::ranges::any_of(run.events, storesHarmsOfCut) ||
-           baselineHas(run, {RequestState::ReusedId, RequestState::DuplicatedAndLost, RequestState::Unanswered});
-}
-
-bool needsVersion9(const Recording &run)
-{
-    return run.experiment.script.followUps.contains(FollowUp::RetryAlone) || run.experiment.file.checkpointsEachCommit;
-}
-
-/// Version 3 added orders, traffic and the fault's target. Version 4 added text slides, names, questions and slide options.
-/// Version 5 added the missing evidence of power-cut outcomes. Version 6 added kills anywhere and the baseline of traffic.
-/// Version 7 added comparisons and the selected request. Version 8 added the causes of power-cut outcomes, and reused IDs and
-/// several harms in those and in a baseline, which can also have unanswered requests. Version 9 added the follow-up
-/// "retry-alone", a checkpoint after each commit, and the slide with the table of guarantees. Version 10 added repaired,
-/// uncertain and deleted requests in a baseline. Version 11 added the title of an answer, and compression in a web page.
-/// Version 12 added the picture of a commit.
-QByteArray versionFor(const QList<SavedRun> &runs)
-{
-    int version = 2;
-    for (const SavedRun &run : runs) {
-        const Experiment &experiment = run.recording.experiment;
-        if (run.commitCut)
-            version = 12;
-        else if (!run.answerTitle.isEmpty())
-            version = std::max(version, 11);
-        else if (baselineHas(run.recording, {RequestState::Repaired, RequestState::Uncertain, RequestState::Deleted}))
-            version = std::max(version, 10);
-        else if (run.isGuaranteeTable() || needsVersion9(run.recording) || (run.comparedRun && needsVersion9(*run.comparedRun)))
-            version = std::max(version, 9);
-        else if (needsVersion8(run.recording) || (run.comparedRun && needsVersion8(*run.comparedRun)))
-            version = std::max(version, 8);
-        else if (run.comparedRun || (run.options && run.options->request != -1))
-            version = std::max(version, 7);
-        else if (experiment.fault.place.isAnywhere() || run.recording.baseline)
-            version = std::max(version, 6);
-        else if (std::ranges::any_of(run.recording.events, storesMissingEvidence))
-            version = std::max(version, 5);
-        else if (run.isText() || run.options || !run.name.isEmpty() || !run.question.isEmpty())
-            version = std::max(version, 4);
-        else if (experiment.workload != ClientWorkload::Copies || experiment.fault.target != FaultTarget() ||
-                 experiment != withoutTraffic(experiment))
-            version = std::max(version, 3);
-    }
-    return QByteArray::number(version);
-}
-
 QByteArray packedParts(const QByteArray &json)
 {
     QByteArray bytes;
@@ -155,9 +85,9 @@ QByteArray packedParts(const QByteArray &json)
     return bytes;
 }
 
-QByteArray packedFile(const QByteArray &json, const QByteArray &version)
+QByteArray packedFile(const QByteArray &json)
 {
-    return runFileMark.toByteArray() + version + '\n' + packedParts(json);
+    return runFileMark.toByteArray() + QByteArray::number(runFileVersion) + '\n' + packedParts(json);
 }
 
 /// False unless the stream has exactly this size. qUncompress() would grow its buffer without limit, and print warnings.
@@ -242,7 +172,7 @@ QString labelOf(const Moment &moment)
 
 QByteArray writeRuns(const QList<SavedRun> &runs)
 {
-    return packedFile(runsToJson(runs, std::numeric_limits<qsizetype>::max()).value_or(QByteArray()), versionFor(runs));
+    return packedFile(runsToJson(runs, std::numeric_limits<qsizetype>::max()).value_or(QByteArray()));
 }
 
 QByteArray compressedJson(const QByteArray &json)
@@ -250,13 +180,11 @@ QByteArray compressedJson(const QByteArray &json)
     return '"' + packedParts(json).toBase64() + '"';
 }
 
-QByteArray runsElement(const QList<SavedRun> &runs, QByteArray json, bool isCompressed)
+QByteArray runsElement(QByteArray json, bool isCompressed)
 {
-    const QByteArray version = isCompressed ? QByteArray::number(std::max(kCompressedPageVersion, versionFor(runs).toInt()))
-                                            : versionFor(runs);
     // Escaping "<" prevents a JSON string from closing the element.
-    return kElement.toByteArray() + version + "\">" + (isCompressed ? compressedJson(json) : json.replace('<', "\\u003c")) +
-           kElementEnd.toByteArray();
+    return kElement.toByteArray() + QByteArray::number(runFileVersion) + "\">" +
+           (isCompressed ? compressedJson(json) : json.replace('<', "\\u003c")) + kElementEnd.toByteArray();
 }
 
 Result<QList<SavedRun>> readRuns(const QByteArray &bytes, const QString &path)
@@ -273,7 +201,7 @@ Result<QList<SavedRun>> readRuns(const QByteArray &bytes, const QString &path)
         const Result<QByteArray> json = found.isCompressed ? unpacked(found.data, path) : Result<QByteArray>(found.data);
         if (!json)
             return json.error();
-        auto runs = runsFromJson(*json);
+        auto runs = runsFromJson(*json, found.version);
         if (!runs)
             return loadError(path, runs.error().text());
         return runs;
@@ -321,7 +249,7 @@ Result<QByteArray> runFileData(const QList<SavedRun> &runs, const QString &path)
     auto json = runsToJson(runs, maxRunFileBytes);
     if (!json)
         return notSaved(sizeLimitText(maxRunFileBytes));
-    QByteArray bytes = packedFile(*json, versionFor(runs));
+    QByteArray bytes = packedFile(*json);
     if (const auto readable = checkRunsJson(*json); !readable)
         return notSaved(readable.error().text());
     return bytes;

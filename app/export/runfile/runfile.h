@@ -10,7 +10,7 @@
 
 // The file format of saved runs: a header line, then JSON, compressed in parts.
 //
-//   retrylab-runs 2
+//   retrylab-runs 13
 //   {"runs": [{"words": "…", "file": "lab.sqlite", "experiment": {…}, "events": [{"kind": "run-started", …}, …]}, …]}
 //
 // experimentjson.h and eventjson.h list the fields; default values are omitted. A web page (webpage/) embeds the same JSON
@@ -19,8 +19,7 @@ namespace retrylab {
 
 class Moment;
 
-/// The newest version. A file gets the oldest version, from 2, that can hold it, so that earlier releases can open it.
-inline constexpr int runFileVersion = 12;
+inline constexpr int runFileVersion = 13;
 /// Limits for one file, applied when saving and when opening. The size limit also applies after decompression.
 inline constexpr qsizetype maxRunFileBytes = qsizetype(256) << 20;
 inline constexpr qsizetype maxRunFileRuns = 10'000, maxRunFileEvents = 500'000, maxRunFileValues = 10'000'000;
@@ -60,7 +59,7 @@ QByteArray writeRuns(const QList<SavedRun> &runs);
 /// length, as 32-bit big-endian numbers, and a zlib stream. The first length includes the second.
 QByteArray compressedJson(const QByteArray &json);
 /// The runs as a script element for a web page. `json` is the result of runsToJson().
-QByteArray runsElement(const QList<SavedRun> &runs, QByteArray json, bool isCompressed);
+QByteArray runsElement(QByteArray json, bool isCompressed);
 /// Accepts a run file or a web page. path is used only in error messages.
 Result<QList<SavedRun>> readRuns(const QByteArray &bytes, const QString &path);
 

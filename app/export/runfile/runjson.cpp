@@ -5,6 +5,7 @@
 #include "model/history/trafficscore.h"
 #include "support/files/jsonchunks.h"
 #include "support/files/jsonsize.h"
+#include "support/upgrades/runfileupgrade.h"
 
 #include <QCoreApplication>
 #include <QFileInfo>
@@ -77,26 +78,6 @@ void fields(Archive &archive, StoredTextSlide &slide)
     archive(u"commit", slide.step.commitCut);
 }
 
-/// The "powerCut" of an experiment in version 1: a cut before the run, which left the files that the run started from.
-struct EarlierPowerCut
-{
-    int afterOps = 0;
-    int ops = 0;
-    int acknowledged = 0;
-    int request = 0;
-    QString story; ///< In the language in which the run was saved.
-};
-
-template<typename Archive>
-void fields(Archive &archive, EarlierPowerCut &cut)
-{
-    archive(u"afterOps", cut.afterOps);
-    archive(u"ops", cut.ops);
-    archive(u"acknowledged", cut.acknowledged);
-    archive(u"request", cut.request);
-    archive(u"story", cut.story);
-}
-
 namespace {
 
 struct RunJsonText
@@ -128,29 +109,6 @@ Result<> checkRunLimits(const QByteArray &json)
     return Done{};
 }
 
-/// Converts a run that follows a power cut to an ordinary run whose caption describes the cut. Its first event already has the
-/// rows that survived. Returns false if the JSON is invalid.
-bool readConverted(QJsonObject json, SavedRun &run)
-{
-    QJsonObject experiment = json.value(u"experiment").toObject();
-    const QJsonValue stored = experiment.take(u"powerCut");
-    if (stored.isUndefined())
-        return readJson(json, run);
-    json[u"experiment"] = experiment;
-    EarlierPowerCut cut;
-    if (!readJson(stored, cut) || !readJson(json, run))
-        return false;
-    const QString description = RunJsonText::tr("This run follows a simulated power cut after file operation %1 of %2. Commits "
-                                                "acknowledged before the cut: %3.")
-                                    .arg(cut.afterOps)
-                                    .arg(cut.ops)
-                                    .arg(cut.acknowledged);
-    QStringList parts{run.words, description, cut.story};
-    parts.removeAll(QString());
-    run.words = parts.join(u' ');
-    return true;
-}
-
 /// Why a run's experiment was rejected. Empty if its structure is damaged.
 QString experimentProblem(const QJsonObject &json, const Experiment &experiment)
 {
@@ -169,13 +127,14 @@ Error invalidRun(qsizetype number, QString problem, const QString &otherwise)
     return invalidRuns(problem.isEmpty() ? otherwise : RunJsonText::tr("run %1: %2").arg(QString::number(number), problem));
 }
 
-Result<SavedRun> runFromJson(QJsonObject json, qsizetype number, JsonChunks &chunks, bool keepsEvents)
+Result<SavedRun> runFromJson(RunUpgrade upgrade, qsizetype number, JsonChunks &chunks, bool keepsEvents)
 {
+    QJsonObject json = upgrade.run();
     if (StoredTextSlide slide; json.size() == 1 && readJson(json.value(u"text"), slide))
         return slide.step;
     const QJsonArray events = json.take(u"events").toArray();
     SavedRun run;
-    if (!readConverted(json, run) || !isValid(run.recording.experiment) || events.isEmpty() ||
+    if (!readJson(json, run) || !isValid(run.recording.experiment) || events.isEmpty() ||
         (run.recording.baseline && !isValid(*run.recording.baseline)))
         return invalidRun(number, experimentProblem(json, run.recording.experiment),
                           RunJsonText::tr("run %1 is corrupt").arg(number));
@@ -188,7 +147,7 @@ Result<SavedRun> runFromJson(QJsonObject json, qsizetype number, JsonChunks &chu
         for (const auto &stored : *chunk) {
             Event event;
             ++count;
-            if (!readJson(stored, event) || !checker.accept(event))
+            if (!readJson(upgrade.event(stored), event) || !checker.accept(event))
                 return invalidRun(number, exceededLimit(event),
                                   RunJsonText::tr("event %1 of run %2 is corrupt").arg(count).arg(number));
             if (keepsEvents)
@@ -198,7 +157,7 @@ Result<SavedRun> runFromJson(QJsonObject json, qsizetype number, JsonChunks &chu
     return run;
 }
 
-Result<QList<SavedRun>> parseRuns(const QByteArray &json, bool keepsEvents)
+Result<QList<SavedRun>> parseRuns(const QByteArray &json, int version, bool keepsEvents)
 {
     if (const auto fits = checkRunLimits(json); !fits)
         return fits.error();
@@ -212,7 +171,7 @@ Result<QList<SavedRun>> parseRuns(const QByteArray &json, bool keepsEvents)
     for (const auto &entry : stored) {
         QJsonObject object = entry.toObject();
         const QJsonValue mark = object.take(u"comparedWithNext");
-        const auto run = runFromJson(object, runs.size() + 1, chunks, keepsEvents);
+        const auto run = runFromJson(RunUpgrade(object, version), runs.size() + 1, chunks, keepsEvents);
         if (!run)
             return run.error();
         const bool canCompare = object.contains(u"events") && !run->recording.experiment.isTraffic();
@@ -255,14 +214,14 @@ std::optional<QByteArray> runsToJson(const QList<SavedRun> &runs, qsizetype maxB
     return text.size() > maxBytes ? std::nullopt : std::optional(text);
 }
 
-Result<QList<SavedRun>> runsFromJson(const QByteArray &json)
+Result<QList<SavedRun>> runsFromJson(const QByteArray &json, int version)
 {
-    return parseRuns(json, true);
+    return parseRuns(json, version, true);
 }
 
 Result<> checkRunsJson(const QByteArray &json)
 {
-    if (const auto runs = parseRuns(json, false); !runs)
+    if (const auto runs = parseRuns(json, runFileVersion, false); !runs)
         return runs.error();
     return Done{};
 }

@@ -8,7 +8,7 @@ namespace retrylab {
 /// Stops and returns nothing as soon as the text is longer than maxBytes.
 std::optional<QByteArray> runsToJson(const QList<SavedRun> &runs, qsizetype maxBytes);
 /// Checks the limits before parsing, and returns only runs that are safe to display.
-Result<QList<SavedRun>> runsFromJson(const QByteArray &json);
+Result<QList<SavedRun>> runsFromJson(const QByteArray &json, int version = runFileVersion);
 /// Fails where runsFromJson() would, but needs no memory for the events.
 Result<> checkRunsJson(const QByteArray &json);
 

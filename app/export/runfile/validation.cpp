@@ -64,12 +64,13 @@ bool hasNumbersInRange(const Event &event, const Experiment &experiment)
 bool hasValidCut(const Event &event)
 {
     constexpr qsizetype maxOutcomes = 100;
-    const auto hasFewHarms = [](const CutOutcome &one) {
-        return one.causes.size() <= 2 * qsizetype(kCauseKinds) && one.otherHarms.size() < kVerdicts;
+    const auto isInRange = [](const CutOutcome &one) {
+        return one.causes.size() <= 2 * qsizetype(kCauseKinds) && isWithin(one.result.detail.copies, 0, kLargestCount) &&
+               isWithin(one.result.detailAfterKill.copies, 0, kLargestCount);
     };
     return (!event.powerCut || event.kind == EventKind::Killed) &&
            (!event.cut || (event.kind == EventKind::FileRead && event.cut->outcomes.size() <= maxOutcomes &&
-                           std::ranges::all_of(event.cut->outcomes, hasFewHarms) &&
+                           std::ranges::all_of(event.cut->outcomes, isInRange) &&
                            isWithin(event.cut->shown, 0, event.cut->outcomes.size() - 1)));
 }
 

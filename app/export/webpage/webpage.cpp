@@ -145,12 +145,12 @@ Result<QByteArray> webPage(const QList<SavedRun> &runs)
         return tooLarge(runs, maxWebPageRunBytes);
     if (!checkRunsJson(*json))
         return runFileData(runs, WebPageText::tr("The web page")).error();
-    PageContent content{textVersion(runs), runsElement(runs, *json, true), {}};
+    PageContent content{textVersion(runs), runsElement(*json, true), {}};
     if (content.stories.size() + content.runs.size() > maxWebPageBytes)
         return tooLarge(runs, maxWebPageBytes);
     content.display = displayJson(runs);
     if (content.stories.size() + json->size() + content.display.size() <= maxPlainPageBytes) {
-        QByteArray plain = assemblePage(runs, {content.stories, runsElement(runs, *json, false), content.display}, false);
+        QByteArray plain = assemblePage(runs, {content.stories, runsElement(*json, false), content.display}, false);
         if (plain.size() <= maxPlainPageBytes)
             return plain;
     }

@@ -111,7 +111,7 @@ QByteArray writeDesign(const Design &design)
     QJsonObject json = copy.toJson();
     json.remove(u"id");
     json[u"format"] = designFormatName.toString();
-    json[u"version"] = json.contains(u"vocabulary") ? 2 : 1; // The oldest that can hold it.
+    json[u"version"] = designFileVersion;
     json[u"title"] = design.title();
     return QJsonDocument(json).toJson();
 }

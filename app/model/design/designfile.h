@@ -7,7 +7,7 @@
 // A design as a file, to be kept and shared: one JSON object in UTF-8.
 //
 //   format         "retrylab-design"
-//   version        1, or 2 with a vocabulary
+//   version        2; version 1 has the same fields, except vocabulary
 //   title          1 to 60 characters of plain text
 //   steps          a list of words, as "begin-immediate"; retrylab designs prints them
 //   recordKey      true: requests has PRIMARY KEY(scope, rid)

@@ -148,9 +148,9 @@ bool tookEffectOnce(Verdict verdict);
 /// The worse of two: for a run with many requests.
 Verdict worse(Verdict a, Verdict b);
 
-/// The verdict whose ID programs and stored files get. OnceNoRecord was released as Half.
+/// The verdict whose ID programs get. OnceNoRecord was released as Half.
 Verdict releasedVerdict(Verdict verdict);
-/// "once", "duplicate", …: the ID of releasedVerdict(), for files and the command line.
+/// "once", "duplicate", …: the ID of releasedVerdict(), for lessons and the command line.
 QString verdictId(Verdict verdict);
 std::optional<Verdict> verdictFromId(QStringView id);
 /// What verdictId() leaves out: "no-record", "repaired", "uncertain", "pending", "fault-missed" or an empty string.

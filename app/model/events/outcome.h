@@ -24,7 +24,7 @@ struct Outcome
     };
     Outside outsideAfterKill = {};
     Outside outside = {}; ///< At the end.
-    /// What a Judgement adds to a verdict. Run files do not store it.
+    /// What a Judgement adds to a verdict.
     struct Detail
     {
         Qualifier qualifier;
@@ -66,12 +66,8 @@ inline bool losesRows(CutEffect effect)
 struct CutOutcome
 {
     CutEffect effect = CutEffect::Durable;
-    Outcome result; ///< Empty in an event that has only one outcome; see cutOutcomesOf().
-    /// Of all harms. Run files store these two from version 8.
-    QList<CauseCount> causes = {};
-    QList<Verdict> otherHarms = {};
-    /// What keeps a harmless result from being safe, if anything. Run files store it from version 5.
-    Qualifier missingEvidence = Qualifier::None;
+    Outcome result;                ///< Empty in an event that has only one outcome; see cutOutcomesOf().
+    QList<CauseCount> causes = {}; ///< Of all harms.
     bool operator==(const CutOutcome &other) const { return effect == other.effect && result == other.result; }
 };
 

@@ -15,14 +15,31 @@ inline constexpr auto enumNames<FileOpKind> = NameFunctions<FileOpKind>{fileOpId
 template<>
 inline constexpr auto enumNames<FileRole> = NameFunctions<FileRole>{fileRoleId, fileRoleFromId};
 template<>
-inline constexpr auto enumNames<Verdict> = NameFunctions<Verdict>{verdictId, verdictFromId};
+inline constexpr auto enumNames<Verdict> = nameTable<Verdict>({
+    {Verdict::Nothing, u"nothing"},
+    {Verdict::Once, u"once"},
+    {Verdict::OnceNoRecord, u"once-no-record"},
+    {Verdict::Half, u"half"},
+    {Verdict::ReusedId, u"reused-id"},
+    {Verdict::Duplicate, u"duplicate"},
+    {Verdict::Lost, u"lost"},
+    {Verdict::Corrupt, u"corrupt"},
+});
 template<>
 inline constexpr auto enumNames<CauseKind> = NameFunctions<CauseKind>{causeId, causeFromId};
 template<>
 inline constexpr auto enumNames<Qualifier> = nameTable<Qualifier>({
+    {Qualifier::Repaired, u"repaired"},
+    {Qualifier::Uncertain, u"uncertain"},
     {Qualifier::Pending, u"pending"},
     {Qualifier::FaultMissed, u"fault-missed"},
     {Qualifier::Unanswered, u"unanswered"},
+    {Qualifier::NoFault, u"no-fault"},
+    {Qualifier::PartlyTested, u"partly-tested"},
+    {Qualifier::GaveUp, u"gave-up"},
+    {Qualifier::AtRisk, u"at-risk"},
+    {Qualifier::OtherFault, u"other-fault"},
+    {Qualifier::Lucky, u"lucky"},
 });
 template<>
 inline constexpr auto enumNames<CutEffect> = nameTable<CutEffect>({
@@ -64,9 +81,8 @@ inline constexpr auto enumNames<ErrorCode> = nameTable<ErrorCode>({
     {ErrorCode::UnknownFormat, u"unknown-format"},
     {ErrorCode::LettersMissing, u"letters-missing"},
     {ErrorCode::ScheduleMismatch, u"schedule-mismatch"},
-    // Stored as the nearest released code, so that every version can read them.
-    {ErrorCode::NoFileLocks, u"cannot-create"},
-    {ErrorCode::WorkerDied, u"worker-missing"},
+    {ErrorCode::NoFileLocks, u"no-file-locks"},
+    {ErrorCode::WorkerDied, u"worker-died"},
 });
 template<>
 inline constexpr auto enumNames<protocol::TxnState> = nameTable<protocol::TxnState>({

@@ -29,7 +29,4 @@ private:
     bool m_isRunExtended = false;
 };
 
-/// An outcome with only what a run file stores.
-Outcome storedForm(Outcome outcome);
-
 } // namespace retrylab

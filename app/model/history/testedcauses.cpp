@@ -334,8 +334,9 @@ QList<CauseCount> testedCauseCounts(const Moment &moment, std::optional<Verdict>
 
 bool areCausesTested(const Moment &end, const CutOutcome &outcome)
 {
-    return outcome.result.verdict && removesHarms(end, allRequestsOf(end), outcome.causes,
-                                                  QList{*outcome.result.verdict} + outcome.otherHarms, outcome.effect);
+    return outcome.result.verdict &&
+           removesHarms(end, allRequestsOf(end), outcome.causes,
+                        QList{*outcome.result.verdict} + outcome.result.detail.otherHarms.values(), outcome.effect);
 }
 
 } // namespace retrylab

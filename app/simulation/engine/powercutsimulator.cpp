@@ -148,7 +148,6 @@ void PowerCutSimulator::onContinued(qsizetype group, const RunResult &result)
     if (const QList<CutOutcome> own = cutOutcomesOf(result.end); !own.isEmpty()) {
         m_report.outcomes[group].result = own.constFirst().result;
         m_report.outcomes[group].causes = own.constFirst().causes;
-        m_report.outcomes[group].otherHarms = own.constFirst().otherHarms;
     }
     if (result.isAborted() || !m_report.outcomes[group].result.verdict) {
         m_executor.cancel();
@@ -164,13 +163,8 @@ void PowerCutSimulator::finish()
     std::iota(order.begin(), order.end(), 0);
     stableSortBy(order, [this](qsizetype group) { return outcomeRank(m_report.outcomes[group]); });
     PowerCutReport sorted = m_report;
-    for (qsizetype i = 0; i < order.size(); ++i) {
+    for (qsizetype i = 0; i < order.size(); ++i)
         sorted.outcomes[i] = m_report.outcomes[order[i]];
-        if (const Qualifier own = sorted.outcomes[i].result.detail.qualifier;
-            own == Qualifier::Pending || own == Qualifier::FaultMissed || own == Qualifier::Unanswered)
-            sorted.outcomes[i].missingEvidence = own;
-        sorted.outcomes[i].result = storedForm(sorted.outcomes[i].result); // Only now, because it would rank as "half".
-    }
     const int wanted = m_run.timeline().experiment().cutOutcome;
     sorted.shown = wanted < order.size() ? wanted : 0;
     m_finished(Restart{m_states[order[sorted.shown]], sorted});

@@ -108,7 +108,7 @@ private Q_SLOTS:
         QVERIFY(runs);
         const auto withCut = [](const SavedRun &run, const QByteArray &cut) {
             return runsFromJson(
-                runsToJson({run}, maxRunFileBytes)->replace(R"("experiment":{)", R"("experiment":{"powerCut":)" + cut + ','));
+                runsToJson({run}, maxRunFileBytes)->replace(R"("experiment":{)", R"("experiment":{"powerCut":)" + cut + ','), 1);
         };
         const QByteArray cut = R"({"afterOps":7,"ops":20,"acknowledged":1,"request":1,"story":"A story."})";
         SavedRun unreadable = runs->constFirst(); // The cut left nothing that SQLite could open.
@@ -145,21 +145,18 @@ private Q_SLOTS:
         }
     }
 
-    void selectionAndComparisonNeedVersion7()
+    void selectionAndComparisonAreSaved()
     {
         const auto old = loadRuns(QStringLiteral(RETRYLAB_SOURCE_DIR "/tests/support/runs-of-format-1.retrylab"));
         QVERIFY(old);
         SavedRun selected = old->at(0), pair = old->at(1);
         QVERIFY(!pair.comparedRun);
         selected.options.emplace();
-        QVERIFY(writeRuns({selected}).startsWith("retrylab-runs 4\n"));
         QCOMPARE(readRuns(writeRuns({selected}), {})->at(0).options->request, -1);
 
         selected.options->request = 0;
         pair.comparedRun = old->at(2).recording;
         pair.comparedRun->file = "/private/lab.sqlite";
-        for (const SavedRun &step : {selected, pair})
-            QVERIFY(writeRuns({step}).startsWith("retrylab-runs 7\n"));
         const auto bytes = runFileData({pair, selected}, {});
         QVERIFY(bytes);
         const auto read = readRuns(*bytes, {});
@@ -200,12 +197,14 @@ private Q_SLOTS:
             return writeRuns({{spoilt}});
         };
         const QByteArray good = with([](Recording &) {});
-        QVERIFY(readRuns(good, {}));
+        const QByteArray header = "retrylab-runs " + QByteArray::number(runFileVersion);
+        QVERIFY(good.startsWith(header + '\n') && readRuns(good, {}));
         QTest::addColumn<QByteArray>("bytes");
         QTest::newRow("nothing") << QByteArray();
         QTest::newRow("something else") << QByteArray("SQLite format 3");
-        QTest::newRow("a newer version") << QByteArray(good).replace("runs 2", "runs " + QByteArray::number(runFileVersion + 1));
-        QTest::newRow("no version") << QByteArray(good).replace("runs 2", "runs x");
+        QTest::newRow("a newer version") << QByteArray(good).replace(header,
+                                                                     "retrylab-runs " + QByteArray::number(runFileVersion + 1));
+        QTest::newRow("no version") << QByteArray(good).replace(header, "retrylab-runs x");
         QTest::newRow("the half of it") << good.first(good.size() / 2);
         QTest::newRow("another byte in the middle") << QByteArray(good).replace(good.size() / 2, 1, "~~");
         QTest::newRow("no runs") << writeRuns({});

@@ -127,10 +127,11 @@ private:
     {
         const auto counts = [this] { return maybe(Counts{count(), count()}); };
         const auto outside = [this] { return Outcome::Outside{maybe(number()), maybe(number())}; };
+        const auto detail = [this] { return Outcome::Detail{upTo(Qualifier::Lucky), count(), QList{kHarms[between(0, 3)]}}; };
         return {upTo(CutEffect::Corrupt),
-                {counts(), maybe(releasedVerdict(upTo(Verdict::Corrupt))), counts(),
-                 maybe(releasedVerdict(upTo(Verdict::Corrupt))),
-                 maybe(Reply{upTo(ReplyKind::Failed), maybe(number()), text(), count()}), outside(), outside()}};
+                {counts(), maybe(upTo(Verdict::Corrupt)), counts(), maybe(upTo(Verdict::Corrupt)),
+                 maybe(Reply{upTo(ReplyKind::Failed), maybe(number()), text(), count()}), outside(), outside(), detail(),
+                 detail()}};
     }
 
     Event event(EventKind kind, Event e)
@@ -163,7 +164,7 @@ private:
                                      flag(),
                                      text(),
                                      ops()};
-        e.error = Error{upTo(ErrorCode::ScheduleMismatch), text(), text()};
+        e.error = Error{upTo(ErrorCode::WorkerDied), text(), text()};
         e.call = protocol::Call{count(), upTo(protocol::Call::Kind::Keep), text(), text(), text()};
         e.callAnswer = answer();
         e.powerCut = kind == EventKind::Killed && flag();

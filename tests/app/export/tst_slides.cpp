@@ -86,9 +86,7 @@ private Q_SLOTS:
             QVERIFY(!slideAnswerOf(step).explanation.isEmpty());
             step.conclusion = "Commit both together.";
             QCOMPARE(slideAnswerOf(step).explanation, step.conclusion);
-            QVERIFY(writeRuns({step}).startsWith("retrylab-runs 4\n"));
             step.answerTitle = "Two commits leave a gap";
-            QVERIFY(writeRuns({step}).startsWith("retrylab-runs 11\n"));
             for (const QByteArray &bytes : {writeRuns({step}), *webPage({step})}) {
                 const SlideAnswer answer = slideAnswerOf(readRuns(bytes, "lecture")->constFirst());
                 QCOMPARE(answer.title, step.answerTitle);
@@ -385,11 +383,8 @@ private Q_SLOTS:
         QCOMPARE(changes(u"kill-unsynced", u"power-cut"), QStringList{"Failure: simulated power cut after reply"});
     }
 
-    void onlyNewFeaturesNeedVersion4()
+    void textSlidesAreSaved()
     {
-        QVERIFY(writeRuns({{m_own[1].recording, "caption"}}).startsWith("retrylab-runs 2\n"));
-        QVERIFY(writeRuns(m_own.first(2)).startsWith("retrylab-runs 4\n"));
-        QVERIFY(writeRuns(m_own).startsWith("retrylab-runs 8\n")); // It has the causes of a power cut.
         for (const QByteArray &bytes : {writeRuns(m_own), *webPage(m_own)}) {
             const auto read = readRuns(bytes, "lecture");
             QVERIFY(read);
@@ -412,13 +407,12 @@ private Q_SLOTS:
         const auto traffic = loadRuns(RETRYLAB_SOURCE_DIR "/tests/data/traffic-version-3.retrylab");
         QVERIFY(traffic);
         QCOMPARE(endOf(traffic->constFirst().recording).counts().jobs, 6);
-        QVERIFY(writeRuns(*traffic).startsWith("retrylab-runs 3\n"));
         const auto lecture = loadRuns(RETRYLAB_SOURCE_DIR "/tests/data/pair-version-9.retrylab");
-        QVERIFY(lecture && writeRuns(*lecture).startsWith("retrylab-runs 9\n"));
+        QVERIFY(lecture);
         QVERIFY(std::ranges::any_of(
             *lecture, [](const SavedRun &run) { return run.recording.baseline && run.recording.baseline->score.duplicate > 0; }));
         const auto cut = loadRuns(RETRYLAB_SOURCE_DIR "/tests/data/power-cut-version-8.retrylab");
-        QVERIFY(cut && writeRuns(*cut).startsWith("retrylab-runs 8\n"));
+        QVERIFY(cut);
         QCOMPARE(cutOutcomesOf(endOf(cut->constFirst().recording)).value(0).causes.value(0).kind, CauseKind::CommitLost);
     }
 

@@ -379,9 +379,10 @@ private Q_SLOTS:
             QVERIFY2(read, read ? "" : qPrintable(read.error().text()));
             QCOMPARE(writeRuns(*read), writeRuns(runs));
         }
-        for (const QByteArray &other :
-             {QByteArray("<!doctype html><p>retrylab-runs"), QByteArray(page).replace("runs-2\"", "runs-x\""),
-              page.first(page.indexOf("retrylab-runs-2") + 100)})
+        const QByteArray mark = "retrylab-runs-" + QByteArray::number(runFileVersion);
+        QVERIFY(page.contains(mark));
+        for (const QByteArray &other : {QByteArray("<!doctype html><p>retrylab-runs"),
+                                        QByteArray(page).replace(mark, "retrylab-runs-x"), page.first(page.indexOf(mark) + 100)})
             QVERIFY(!isRunFile(write("other.html", other)) || !loadRuns(m_folder.filePath("other.html")));
     }
 

@@ -341,12 +341,11 @@ private Q_SLOTS:
                  "Reconciliation had to correct the charges. The client gave up at the attempt limit (1).");
     }
 
-    /// The run file stores the ID "half" for these outcomes.
     void outcomesOfACutWithoutRecords()
     {
         LabTest lab;
         const Timeline run = lab.run(withPowerCut(setUp("effect-only", "after-reply"), Journal::Wal, Synchronous::Normal));
-        QCOMPARE(run.latest().cut()->outcomes.constLast().result.verdict, Verdict::Half);
+        QCOMPARE(run.latest().cut()->outcomes.constLast().result.verdict, Verdict::OnceNoRecord);
         QCOMPARE(cutOutcomesOf(run.latest()).constLast().result.verdict, Verdict::OnceNoRecord);
     }
 

@@ -59,13 +59,13 @@ private Q_SLOTS:
         QVERIFY(runs && runs->constFirst().recording.experiment.design.isQueue());
     }
 
-    void designFileHasTheOldestVersionThatHoldsIt()
+    void designFileHasTheCurrentVersion()
     {
         const auto versionOf = [](QStringView id) {
             return QJsonDocument::fromJson(writeDesign(*findDesign(id)))["version"].toInt();
         };
-        QCOMPARE(versionOf(u"one-commit"), 1);
-        QCOMPARE(versionOf(u"queue-inbox"), 2);
+        QCOMPARE(versionOf(u"one-commit"), designFileVersion);
+        QCOMPARE(versionOf(u"queue-inbox"), designFileVersion);
     }
 
     /// Run files, settings and lessons embed a design in this form.

@@ -90,8 +90,10 @@ private Q_SLOTS:
         QSettings().clear(); // The window can then save only what it has restored.
         QVERIFY(window.close());
         VERIFY_NONE(released::differences(before, storedExperiment()));
-        const QByteArray layout = preferences.take("layout").toByteArray();
-        QCOMPARE(QSettings().value("layout").toByteArray().left(layout.size()), layout); // New values are appended.
+        if (preferences.remove("layout") > 0) {
+            QCOMPARE(QSettings().value("layout").toByteArray(),
+                     R"({"code":false,"codeLanguage":"javascript","guarantees":false,"more":true,"share":0.4,"storage":true})");
+        }
         for (const auto &[key, value] : preferences.asKeyValueRange()) {
             QVariant saved = QSettings().value(key);
             QVERIFY2(saved.convert(value.metaType()) && saved == value, qPrintable(key));

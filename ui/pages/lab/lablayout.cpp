@@ -9,6 +9,7 @@
 #include "pages/lab/state/experimentmodel.h"
 #include "pages/lab/tablecolumn.h"
 #include "pages/lab/tracecolumn.h"
+#include "support/upgrades/lablayoutupgrade.h"
 #include "views/code/codepanel.h"
 #include "views/durability/cutoutcomelist.h"
 #include "views/explanation/headlinebar.h"
@@ -18,9 +19,9 @@
 #include "widgets/pagesplitter.h"
 #include "widgets/reservedplace.h"
 
-#include <QDataStream>
 #include <QEvent>
-#include <QIODevice>
+#include <QJsonDocument>
+#include <QJsonObject>
 #include <QSplitter>
 
 #include <algorithm>
@@ -363,39 +364,28 @@ void LabLayout::updateVisibility()
     Q_EMIT controlsMoved();
 }
 
-/// The empty arrays, zeros and `false` stand for values that earlier versions used.
 QByteArray LabLayout::save() const
 {
-    QByteArray bytes;
-    QDataStream out(&bytes, QIODevice::WriteOnly);
-    out << QByteArray() << QByteArray() << QByteArray() << m_columns.setup->isMoreShown() << false << false;
-    out << 0 << m_toggles.isOpen(PanelToggles::Code) << codeLanguageId(m_columns.trace->code().language());
-    out << false << false << 0.0 << !m_toggles.isOpen(PanelToggles::Guarantees);
-    out << m_chosenShare.value_or(0) << m_toggles.isOpen(PanelToggles::Storage);
-    return bytes;
+    const QJsonObject json{{QStringLiteral("more"), m_columns.setup->isMoreShown()},
+                           {QStringLiteral("code"), m_toggles.isOpen(PanelToggles::Code)},
+                           {QStringLiteral("codeLanguage"), codeLanguageId(m_columns.trace->code().language())},
+                           {QStringLiteral("guarantees"), m_toggles.isOpen(PanelToggles::Guarantees)},
+                           {QStringLiteral("storage"), m_toggles.isOpen(PanelToggles::Storage)},
+                           {QStringLiteral("share"), m_chosenShare.value_or(0)}};
+    return QJsonDocument(json).toJson(QJsonDocument::Compact);
 }
 
-/// Earlier versions saved fewer values, and reading past the end gives false or 0. So add new ones at the end.
-///
-/// Up to version 1.1, the storage layers opened by themselves and the page had two columns, so those two values are not used.
 void LabLayout::restore(const QByteArray &state)
 {
-    QDataStream in(state);
-    QByteArray unusedSizes;
-    bool more = false, code = false, storage = false, hidesGuarantees = false, unusedPanel = false;
-    int unusedTextHeight = 0;
-    QString language;
-    double unusedShare = 0, share = 0;
-    in >> unusedSizes >> unusedSizes >> unusedSizes >> more >> unusedPanel >> unusedPanel;
-    if (in.status() != QDataStream::Ok)
+    const QJsonObject json = upgradedLabLayout(state);
+    if (json.isEmpty())
         return;
-    in >> unusedTextHeight >> code >> language >> unusedPanel >> unusedPanel >> unusedShare >> hidesGuarantees >> share >>
-        storage;
-    m_columns.setup->setMoreShown(more);
-    m_columns.trace->code().setLanguage(codeLanguageFromId(language).value_or(CodeLanguage::Python));
-    m_toggles.setOpen(PanelToggles::Code, code);
-    m_toggles.setOpen(PanelToggles::Storage, storage);
-    m_toggles.setOpen(PanelToggles::Guarantees, !hidesGuarantees);
+    m_columns.setup->setMoreShown(json[u"more"].toBool());
+    m_columns.trace->code().setLanguage(codeLanguageFromId(json[u"codeLanguage"].toString()).value_or(CodeLanguage::Python));
+    m_toggles.setOpen(PanelToggles::Code, json[u"code"].toBool());
+    m_toggles.setOpen(PanelToggles::Storage, json[u"storage"].toBool());
+    m_toggles.setOpen(PanelToggles::Guarantees, json[u"guarantees"].toBool(true));
+    const double share = json[u"share"].toDouble();
     m_chosenShare = share > 0 && share < 1 ? std::optional(share) : std::nullopt;
     updateVisibility();
 }

@@ -343,7 +343,6 @@ private Q_SLOTS:
     {
         const Timeline timeline = timelineOf(cutAt(u"outbox", "relay-before-mark-sent", {Journal::Delete, Synchronous::Full}));
         const QByteArray bytes = writeRuns({{{timeline.experiment(), "lab.sqlite", timeline.events()}}});
-        QVERIFY(bytes.startsWith("retrylab-runs 8\n"));
         const auto read = readRuns(bytes, "saved");
         QVERIFY(read);
         const Recording &run = read->constFirst().recording;

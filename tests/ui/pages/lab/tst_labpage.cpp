@@ -362,7 +362,7 @@ private Q_SLOTS:
         openWindow({1366, 768});
         QVERIFY(find<QComboBox>("journal")->isVisible());
         QCOMPARE(find<TraceColumn>()->currentTab(), TraceColumn::Code);
-        QVERIFY(m_window->view().saveLayout().contains(QByteArray("\0j\0a\0v\0a", 8)));
+        QVERIFY(m_window->view().saveLayout().contains("javascript"));
         QVERIFY(fixedPlaces().at(1).width() < m_window->width() / 3);
         const QList<QAction *> recent = find<QMenu>("recentFiles")->actions();
         QVERIFY(std::ranges::any_of(recent, [](const QAction *entry) { return entry->text().endsWith("talk.retrylab"); }));

@@ -382,7 +382,6 @@ private Q_SLOTS:
         Recording pair = m_window->view().runs().constFirst();
         pair.baseline = asBaseline(pair);
         const QByteArray stored = writeRuns({{pair}});
-        QVERIFY(stored.startsWith("retrylab-runs 10\n"));
         QCOMPARE(readRuns(stored, "pair")->constFirst().recording.baseline->cells, pair.baseline->cells);
     }
 

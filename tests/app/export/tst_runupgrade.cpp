@@ -1,0 +1,112 @@
+#include "export/runfile/runfile.h"
+#include "export/runfile/runjson.h"
+#include "model/history/moment.h"
+#include "support/labtest.h"
+#include "support/testprogram.h"
+
+#include <QRegularExpression>
+
+using namespace retrylab;
+
+/// Stores real runs as earlier releases did, and reads them back.
+class TestRunUpgrade : public QObject
+{
+    Q_OBJECT
+
+    static constexpr int kVersionOfRelease13 = 12;
+
+    static QByteArray jsonOfRun(const Recording &run) { return runsToJson({{run}}, maxRunFileBytes).value_or(QByteArray()); }
+
+    static Recording recordingOf(const Experiment &experiment)
+    {
+        const Timeline run = LabTest().run(experiment);
+        return {run.experiment(), "lab.sqlite", run.events()};
+    }
+
+    static Experiment cutAt(QStringView design, const QString &point)
+    {
+        Experiment experiment = LabTest::experiment(design, point);
+        experiment.file = {Journal::Wal, Synchronous::Normal};
+        experiment.fault.setCutsPower(true);
+        return experiment;
+    }
+
+    static QStringList verdictsOf(const Recording &run)
+    {
+        QStringList verdicts;
+        const Moment end = endOf(run);
+        for (const CutOutcome &outcome : end.cut()->outcomes) {
+            verdicts << verdictLabel(outcome.result.verdictAfterKill.value_or(Verdict::Corrupt))
+                     << verdictLabel({outcome.result.verdict.value_or(Verdict::Corrupt), outcome.result.detail.qualifier});
+        }
+        return verdicts;
+    }
+
+private Q_SLOTS:
+    void outcomesOfACutGetTheirExactVerdicts_data()
+    {
+        QTest::addColumn<Experiment>("experiment");
+        QTest::addColumn<QByteArray>("needed");
+        QTest::newRow("no record") << cutAt(u"effect-only", "after-reply") << QByteArray(R"("once-no-record")");
+
+        Experiment batch = cutAt(u"effect-only", "before-reply");
+        batch.design.steps = {Step::InsertJob, Step::InsertJob, Step::Reply};
+        batch.fault.place = FaultPlace::beforeStep(2);
+        QTest::newRow("half of a batch") << batch << QByteArray(R"("half")");
+
+        Experiment traffic = cutAt(u"effect-only", "after-reply");
+        traffic.fault.place = {};
+        traffic.workload = ClientWorkload::Traffic;
+        traffic.trafficRequests = traffic.cutAfterRequests = 4;
+        QTest::newRow("traffic") << traffic << QByteArray(R"("once-no-record")");
+
+        Experiment unanswered = cutAt(u"one-commit", "before-reply");
+        unanswered.policy.tries = 1;
+        QTest::newRow("unanswered") << unanswered << QByteArray(R"("missingEvidence":"unanswered")");
+    }
+    void outcomesOfACutGetTheirExactVerdicts()
+    {
+        QFETCH(const Experiment, experiment);
+        QFETCH(const QByteArray, needed);
+        const Recording run = recordingOf(experiment);
+        const QByteArray json = jsonOfRun(run);
+        QVERIFY(json.contains(needed));
+        QCOMPARE(verdictsOf(runsFromJson(json)->constFirst().recording), verdictsOf(run));
+
+        QString old = QString::fromUtf8(json).replace("once-no-record", "half");
+        old.remove(QRegularExpression(R"("missingEvidence":"[a-z-]+",)"));
+        const auto read = runsFromJson(old.toUtf8(), kVersionOfRelease13);
+        QVERIFY(read);
+        QCOMPARE(verdictsOf(read->constFirst().recording), verdictsOf(run));
+    }
+
+    void aListedOutcomeKeepsItsNumberOfCopies()
+    {
+        Experiment experiment = cutAt(u"effect-only", "before-reply");
+        experiment.clients = 3;
+        experiment.sharedRequest = true;
+        const auto read = runsFromJson(jsonOfRun(recordingOf(experiment)));
+        QVERIFY(read);
+        const QList<CutOutcome> outcomes = cutOutcomesOf(endOf(read->constFirst().recording));
+        QVERIFY(outcomes.size() > 1 && outcomes.constLast().result.detail.copies > 2);
+        experiment.cutOutcome = int(outcomes.size()) - 1;
+        QVERIFY(outcomes.constLast().result == outcomeOf(endOf(recordingOf(experiment))));
+    }
+
+    void onlyEarlierVersionsHaveCountedClock()
+    {
+        Experiment experiment = LabTest::experiment(u"effect-only");
+        experiment.messages = true;
+        experiment.schedule = scheduleFromText(u"d1").value_or(Schedule());
+        const QByteArray json = jsonOfRun(recordingOf(experiment));
+        QVERIFY(json.contains(R"("schedule")") && !json.contains("countedClock"));
+        const QByteArray old = QByteArray(json).replace(R"("schedule")", R"("countedClock":true,"schedule")");
+        QVERIFY(!runsFromJson(old));
+        const auto read = runsFromJson(old, kVersionOfRelease13);
+        QVERIFY(read);
+        QCOMPARE(jsonOfRun(read->constFirst().recording), json);
+    }
+};
+
+RETRYLAB_TEST(TestRunUpgrade)
+#include "tst_runupgrade.moc"
