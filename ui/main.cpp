@@ -5,7 +5,6 @@
 #include "export/figurecommand.h"
 #include "export/lecturecommand.h"
 #include "model/experiment/clientmode.h"
-#include "pages/designs/designstore.h"
 #include "pages/lab/labview.h"
 #include "storage/labfile/scratchfolder.h"
 #include "storage/labfile/sqlitefile.h"
@@ -14,6 +13,7 @@
 #include "support/i18n/language.h"
 #include "support/platform/datafolder.h"
 #include "support/platform/death.h"
+#include "support/upgrades/settingsupgrade.h"
 #include "widgets/theme.h"
 #include "window/appearance.h"
 #include "window/files/labfiles.h"
@@ -108,6 +108,13 @@ int runEventLoop()
     return QApplication::exec();
 }
 
+/// As they were at the first call.
+bool wereSettingsDamaged()
+{
+    static const bool wereDamaged = areSettingsDamaged();
+    return wereDamaged;
+}
+
 int windowCommand(const Invocation &call, const Options &options)
 {
     if (call.has(u"version")) {
@@ -142,15 +149,16 @@ int windowCommand(const Invocation &call, const Options &options)
 
     makeUserFoldersPrivate();
     QGuiApplication::setDesktopFileName(QStringLiteral(RETRYLAB_ID));
-    // A scripted run has nobody to read a report or answer a question, so it leaves both for the next start.
+    // A scripted run has nobody to answer a question, so it leaves recovery for the next start.
     const bool isInteractive = picture.isEmpty() && !call.has(u"first-paint");
-    if (isInteractive && repairSettings() && !call.has(u"lang"))
-        Language::use(QSettings().value(QStringLiteral("language")).toString()); // It may have been restored just now.
+    const Result<> prepared = prepareSettings(wereSettingsDamaged(), copyOldDesigns);
     Appearance::applySaved();
     MainWindow window(WorkerPool::defaultProgram());
     window.restoreSettings();
-    if (isInteractive)
-        window.reportSettingsProblems();
+    if (!prepared && isInteractive)
+        window.reportSettingsProblem(prepared.error());
+    else if (!prepared)
+        complain(prepared.error().text());
     if (call.has(u"theme"))
         window.appearance().setScheme(call.value(u"theme") == u"dark" ? Scheme::Dark : Scheme::Light);
     if (hasExperiment)
@@ -230,7 +238,7 @@ int runWindow(int argc, char *argv[])
     if (fonts.joinable())
         fonts.join();
     keepSettingsWithData();
-    useCheckedSettingsFile(&DesignStore::isIntact);
+    wereSettingsDamaged(); // Before any setting is read.
     Language::use(QSettings().value(QStringLiteral("language"), Language::fromLocale()).toString());
     QStringList arguments = QCoreApplication::arguments().mid(1);
     if (isFigure)

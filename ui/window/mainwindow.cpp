@@ -9,7 +9,6 @@
 #include "pages/lab/state/labdriver.h"
 #include "session/backgroundtask.h"
 #include "session/failedwork.h"
-#include "support/files/settingsfile.h"
 #include "support/i18n/language.h"
 #include "widgets/style.h"
 #include "window/appearance.h"
@@ -565,14 +564,9 @@ void MainWindow::restoreSettings()
     m_router.restore(settings);
 }
 
-void MainWindow::reportSettingsProblems()
+void MainWindow::reportSettingsProblem(const Error &error)
 {
-    if (const auto repaired = repairSettings(); !repaired)
-        m_messages->showUntilClosed(repaired.error());
-    if (const auto damage = takeSettingsDamage())
-        m_messages->showUntilClosed(*damage);
-    if (const QString problem = m_router.designs().loadProblem(); !problem.isEmpty())
-        m_messages->showUntilClosed({ErrorCode::BadArgument, problem, {}});
+    m_messages->showUntilClosed(error);
 }
 
 void MainWindow::saveSettings()

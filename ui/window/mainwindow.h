@@ -55,8 +55,8 @@ public:
     /// What a class has handed in to this folder.
     void showClass(const QString &folder);
     void restoreSettings();
-    /// Shows what was wrong with the settings and the user's designs at start-up.
-    void reportSettingsProblems();
+    /// Shows what prepareSettings() has reported.
+    void reportSettingsProblem(const Error &error);
     /// Keeps a recovery copy of unsaved work in one of these folders, and offers the copies left there. Only for interactive use.
     void startRecovery(const QStringList &roots);
 

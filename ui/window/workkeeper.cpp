@@ -4,7 +4,6 @@
 #include "pages/course/lessonsview.h"
 #include "pages/lecture/document/lecturedocument.h"
 #include "session/backgroundtask.h"
-#include "support/files/settingsfile.h"
 #include "support/platform/termination.h"
 #include "window/files/lecturefile.h"
 #include "window/messagebar.h"
@@ -29,7 +28,7 @@ WorkKeeper::WorkKeeper(QWidget *window, PageRouter &router, LectureFile &lecture
                   folder.work.lecture.isEmpty() ? apply() : m_lecture.closeThen(apply);
               }),
       m_prompt(
-          window, m_sources, [this] { return m_answers; }, [this] { return collectForCopy(); })
+          window, m_sources, router.designs(), [this] { return m_answers; }, [this] { return collectForCopy(); })
 {
     connect(&m_copy, &RecoveryCopy::failed, &messages, &MessageBar::showUntilClosed);
     connect(&m_sources, &OpenSources::failedCodeChanged, &m_copy, &RecoveryCopy::noteChange);
@@ -43,11 +42,8 @@ WorkKeeper::WorkKeeper(QWidget *window, PageRouter &router, LectureFile &lecture
         m_hasAskedAboutLecture = false;
         m_copy.noteChange();
     });
-    connect(&router.designs(), &DesignShelf::changed, this, [this] {
-        m_copy.noteChange();
-        if (const auto damage = takeSettingsDamage())
-            m_messages.showUntilClosed(*damage);
-    });
+    connect(&router.designs(), &DesignShelf::unsavedChanged, &m_copy, &RecoveryCopy::noteChange);
+    connect(&router.designs(), &DesignShelf::loadFailed, &messages, &MessageBar::showUntilClosed);
     connect(&router, &PageRouter::lessonsCreated, this, [this](LessonsView *lessons) {
         m_sources.addEditorsIn(*lessons);
         connect(lessons, &LessonsView::codingCreated, this, [this, lessons] { m_sources.addEditorsIn(*lessons); });
@@ -112,10 +108,6 @@ UnsavedWork WorkKeeper::collectForCopy() const
 {
     UnsavedWork work = collect();
     work.lecture.clear();
-    if (!flushSettings()) {
-        work.settings = currentSettings();
-        work.settings.removeIf([](const QVariantMap::iterator &entry) { return entry.key().startsWith(u"designs/"); });
-    }
     return work;
 }
 
@@ -133,7 +125,8 @@ void WorkKeeper::restore(const RecoveryFolder &folder, const std::function<void(
     const auto finish = [this, folder, done](const QList<Error> &codeErrors) {
         restoreIntoWindow(folder);
         reportRestored(folder, codeErrors);
-        m_copy.write([done, hasCode = codeErrors.isEmpty()](bool isComplete) { done(isComplete && hasCode); });
+        const auto report = [done, hasCode = codeErrors.isEmpty()](bool isComplete) { done(isComplete && hasCode); };
+        m_router.designs().save([this, report] { m_copy.write(report); });
     };
     folder.work.code.isEmpty() ? finish({}) : BackgroundTask::run(*this, writeCode, finish);
 }
@@ -194,16 +187,18 @@ void WorkKeeper::saveBeforeTermination(const std::function<void()> &done)
 {
     commitTyping();
     const bool isSavingAnswers = m_answers && m_answers->hasUnsavedEdits();
-    const bool isSavingCode = !m_sources.unsavedEdits().isEmpty();
-    m_copy.write([this, done, isSavingAnswers, isSavingCode](bool) {
+    const bool isSavingOthers = !m_sources.unsavedEdits().isEmpty() || m_router.designs().hasUnsavedEdits();
+    m_copy.write([this, done, isSavingAnswers, isSavingOthers](bool) {
         Q_EMIT settingsWanted();
-        static_cast<void>(flushSettings()); // Designs that cannot be saved are in the copy.
-        // Once answers and code are saved, the copy must not offer them. Code that fails only now must be added.
-        const auto updateCopy = [this, done] { m_sources.save([this, done] { m_copy.write([done](bool) { done(); }); }); };
+        // Once work is saved, the copy must not offer it. Work that fails only now must be added.
+        const auto updateCopy = [this, done] { m_copy.write([done](bool) { done(); }); };
+        const auto saveOthers = [this, updateCopy] {
+            m_router.designs().save([this, updateCopy] { m_sources.save(updateCopy); });
+        };
         if (isSavingAnswers)
-            m_answers->refresh(updateCopy);
-        else if (isSavingCode)
-            updateCopy();
+            m_answers->refresh(saveOthers);
+        else if (isSavingOthers)
+            saveOthers();
         else
             done();
     });

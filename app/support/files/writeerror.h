@@ -20,7 +20,7 @@ bool isDiskNearlyFull(const QString &folder);
 bool writeAll(QIODevice &file, const QByteArray &data);
 
 /// Why a file of this size cannot be written there, found by writing a temporary one. Empty if that succeeds.
-/// For QSettings and QLockFile, which do not report a cause.
+/// For QLockFile and others that do not report a cause.
 QString causeOfWriteFailure(const QString &path, qsizetype size);
 
 /// Like QDir::mkpath(), but a failure names its cause.

@@ -60,6 +60,11 @@ QString dataFolder()
     return path;
 }
 
+QString designsFolder()
+{
+    return QDir(dataFolder()).filePath(QStringLiteral("designs"));
+}
+
 QString cacheFolder()
 {
     const QString portable = portableFolder();

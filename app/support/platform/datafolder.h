@@ -9,6 +9,8 @@ namespace retrylab {
 /// on a USB drive for example) it is a folder next to the program, if that is writable.
 /// The first call creates the folder and makes it private, also if an earlier version has left it readable.
 QString dataFolder();
+/// For the user's designs. It may not exist yet.
+QString designsFolder();
 /// For results that can be computed again. Empty if the system has no such folder.
 QString cacheFolder();
 /// Where recovery copies are kept, in order of preference. A later folder is used when the earlier ones cannot be written.

@@ -147,16 +147,15 @@ private Q_SLOTS:
             return;
         QCoreApplication::setOrganizationName("retrylab-test");
         QSettings::setDefaultFormat(QSettings::IniFormat);
-        useCheckedSettingsFile([](const QByteArray &) { return true; });
         QSettings::setPath(QSettings::defaultFormat(), QSettings::UserScope, m_folder->path());
         const QString file = QSettings().fileName();
         QVERIFY(QDir().mkpath(QFileInfo(file).path()));
         for (const QByteArray &lock : staleLocks()) { // The first time, there is no settings file yet.
             leaveLock(file + ".lock", lock);
-            QVERIFY(repairSettings());
+            QVERIFY(prepareSettings(false, []() -> Result<> { return Done{}; }));
             QVERIFY2(!QFile::exists(file + ".lock"), lock); // QSettings would wait for it forever.
             QSettings().setValue("learner", QString::fromUtf8(lock.toHex()));
-            QVERIFY(flushSettings());
+            QVERIFY(bytesOfFile(file).contains(lock.toHex()));
         }
     }
 

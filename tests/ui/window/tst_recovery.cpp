@@ -3,11 +3,11 @@
 #include "pages/coding/sourcepane.h"
 #include "pages/course/lessonpage.h"
 #include "pages/course/lessonsview.h"
+#include "pages/designs/designstore.h"
 #include "storage/labfile/scratchfolder.h"
 #include "support/platform/datafolder.h"
 #include "support/storedfiles.h"
 #include "ui/window/windowtest.h"
-#include "window/appearance.h"
 #include "window/messagebar.h"
 #include "window/recovery/recoverycopy.h"
 
@@ -40,6 +40,7 @@ class TestRecovery : public QObject, private WindowTest
     {
         return copies().size() == 1 ? readRecoveryFolder(root() + '/' + copies()[0]).work : UnsavedWork();
     }
+    static QList<Design> storedDesigns() { return DesignStore(designsFolder()).load().designs; }
     static QString captionOf(const QList<SavedRun> &runs) { return runs.isEmpty() ? QString() : runs[0].words; }
     QString caption() const { return captionOf(lecture().slides()); }
     QString messages() const
@@ -81,18 +82,17 @@ class TestRecovery : public QObject, private WindowTest
         find<QLineEdit>("designTitle")->selectAll();
         QTest::keyClicks(find<QLineEdit>("designTitle"), "Mine"); // Still being typed.
     }
-    /// Neither answers nor settings can be saved afterwards.
+    /// Neither answers nor designs can be saved afterwards.
     void blockSaving()
     {
         QVERIFY(QDir().mkpath(dataFolder()));
         stored::write(progressPath(), m_newer);
-        stored::write(QSettings().fileName(), QByteArray(maxSettingsBytes + 1, '\n'));
+        stored::write(designsFolder(), "a file in the folder's place");
     }
     void allowSaving()
     {
         m_window.reset();
-        QVERIFY(QFile::remove(progressPath()));
-        QSettings::setPath(QSettings::IniFormat, QSettings::UserScope, m_folder->filePath("other")); // Drops pending changes.
+        QVERIFY(QFile::remove(progressPath()) && QFile::remove(designsFolder()));
     }
     QString ownPath() const { return m_folder->filePath("mine.py"); }
     /// Edits the course's file and another. With `blocksSaving`, both have changed outside and no version can be kept.
@@ -169,6 +169,7 @@ class TestRecovery : public QObject, private WindowTest
     {
         ScratchFolder::goWithSignals();
         prepare();
+        qputenv("XDG_DATA_HOME", folder.toUtf8());
         blockSaving();
         start();
         editLecture(folder + "/course/week.retrylab");
@@ -202,14 +203,14 @@ class TestRecovery : public QObject, private WindowTest
     }
     void restoreEverything(const QString &expectedCaption)
     {
-        QVERIFY(QFile::remove(progressPath()));
+        allowSaving();
         start();
         QTRY_VERIFY(offer().contains("week.retrylab") && offer().contains("Answers") && offer().contains("Mine"));
         answer("Restore");
         QTRY_COMPARE(caption(), expectedCaption);
         QVERIFY(lecture().isChanged());
         QTRY_COMPARE(Progress::load(progressPath())->lastText(m_essay, "why"), "my essay");
-        QCOMPARE(DesignShelf().own().value(0).ownTitle, "Mine");
+        QTRY_COMPARE(storedDesigns().value(0).ownTitle, "Mine");
     }
 
 private Q_SLOTS:
@@ -220,11 +221,7 @@ private Q_SLOTS:
             workUntilKilled(folder, qEnvironmentVariableIntValue("RETRYLAB_TEST_SIGNAL") != SIGKILL);
         m_runs = {{stored::sampleRuns().constFirst(), "caption"}};
     }
-    void init()
-    {
-        prepare();
-        qputenv("XDG_DATA_HOME", m_folder->path().toUtf8());
-    }
+    void init() { prepare(); }
     void cleanup()
     {
         tidyUp();
@@ -294,7 +291,7 @@ private Q_SLOTS:
         UnsavedWork work;
         work.lecture = m_runs;
         QVERIFY(writeRecoveryFolder(work, copy).isEmpty());
-        stored::write(settings, "[General]\nspeed=fast\n");
+        stored::write(settings, "[General]\nspeed\n");
         QProcess app;
         auto environment = QProcessEnvironment::systemEnvironment();
         for (const char *name : {"XDG_CONFIG_HOME", "XDG_RUNTIME_DIR", "TMPDIR"})
@@ -304,7 +301,8 @@ private Q_SLOTS:
         app.setArguments({"--picture", m_folder->filePath("window.png")});
         app.start();
         QVERIFY(app.waitForFinished(waitLimitMs()) && app.exitCode() == 0);
-        QCOMPARE(stored::read(settings), "[General]\nspeed=fast\n");
+        QCOMPARE(stored::read(m_folder->filePath("retrylab/retrylab-damaged-1.conf")), "[General]\nspeed\n");
+        QVERIFY(app.readAllStandardError().contains("retrylab-damaged-1.conf"));
         app.setArguments({});
         app.start();
         QTRY_VERIFY(QFile::exists(copy + ".lock"));
@@ -312,7 +310,6 @@ private Q_SLOTS:
         QVERIFY(app.waitForFinished(waitLimitMs()));
         QCOMPARE(captionOf(readRecoveryFolder(copy).work.lecture), "caption");
         QVERIFY(stored::read(settings).contains("geometry="));
-        QVERIFY(QFile::exists(m_folder->filePath("retrylab/retrylab-damaged-1.conf")));
     }
 
     void notNowKeepsAndDiscardRemoves()
@@ -361,6 +358,16 @@ private Q_SLOTS:
         QCOMPARE(read.work.lecturePath, "/old.retrylab");
     }
 
+    void preferencesOfAnOldCopyAreRestored()
+    {
+        QVERIFY(QDir().mkpath(root() + "/a"));
+        stored::write(root() + "/a/settings.conf", "[General]\nlearner=김한\nspeed=2\n");
+        start();
+        answer("Restore");
+        QTRY_COMPARE(speed().speed(), 2);
+        QCOMPARE(QSettings().value("learner").toString(), "김한");
+    }
+
     void damagedPartCostsNoOther()
     {
         UnsavedWork work;
@@ -373,7 +380,7 @@ private Q_SLOTS:
         QTRY_VERIFY(offer().contains(lecture));
         answer("Restore");
         QTRY_COMPARE(QDir(root() + "/a").entryList(QDir::Files), QStringList{"lecture.retrylab"});
-        QCOMPARE(DesignShelf().own().size(), 1);
+        QTRY_COMPARE(storedDesigns().size(), 1);
         QTRY_VERIFY(!QFile::exists(root() + "/a.lock"));
         start();
         QTRY_VERIFY(offer().contains("cannot be read"));
@@ -441,7 +448,6 @@ private Q_SLOTS:
         blockSaving();
         start();
         writeEssay();
-        m_window->appearance().setTextSize(110);
         nameDesign();
         bool isCancelled = false;
         answerLater("Cancel", "newer Retry Lab", [&isCancelled] { isCancelled = true; });
@@ -450,13 +456,12 @@ private Q_SLOTS:
         QVERIFY(m_window->isVisible());
 
         const QString impossible = file() + "/copy", copy = m_folder->filePath("copy");
-        answerLater("Save a copy…", "1 MiB", [=, this] {
+        answerLater("Save a copy…", "designs have not been saved", [=, this] {
             chooseLater(impossible,
                         [=, this] { answerLater("Save a copy…", "copy was not saved", [=, this] { chooseLater(copy); }); });
         });
         m_window->close();
         QTRY_VERIFY(!m_window->isVisible());
-        m_window->appearance().setTextSize(100);
         QCOMPARE(stored::read(progressPath()), m_newer);
         allowSaving();
         QVERIFY(copies().isEmpty());
@@ -464,11 +469,9 @@ private Q_SLOTS:
         start();
         restoreCopy(copy);
         QTRY_COMPARE(Progress::load(progressPath())->lastText(m_essay, "why"), "my essay");
-        QCOMPARE(DesignShelf().own().value(0).ownTitle, "Mine");
+        QTRY_COMPARE(storedDesigns().value(0).ownTitle, "Mine");
         m_window->close();
         QTRY_VERIFY(!m_window->isVisible());
-        QCOMPARE(QSettings().value("textSize").toInt(), 110);
-        m_window->appearance().setTextSize(100);
     }
 
     void quittingWaitsForAnswersWithoutAsking()
@@ -480,6 +483,15 @@ private Q_SLOTS:
         QCOMPARE(Progress::load(progressPath())->lastText(m_essay, "why"), "my essay");
         m_window.reset();
         QVERIFY(copies().isEmpty());
+    }
+
+    void quittingWaitsForDesignsWithoutAsking()
+    {
+        start();
+        nameDesign();
+        m_window->close();
+        QTRY_VERIFY(!m_window->isVisible());
+        QCOMPARE(storedDesigns().value(0).ownTitle, "Mine");
     }
 
     void quittingWaitsForCodeWithoutAsking()

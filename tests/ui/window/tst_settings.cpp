@@ -1,22 +1,26 @@
 #include "model/design/designfile.h"
 #include "model/experiment/savedexperiment.h"
-#include "support/files/atomicwrite.h"
-#include "support/files/initext.h"
+#include "pages/designs/designshelf.h"
+#include "support/files/settingsfile.h"
+#include "support/platform/datafolder.h"
+#include "support/storedfiles.h"
+#include "support/upgrades/settingsupgrade.h"
 #include "ui/window/windowtest.h"
 #include "window/messagebar.h"
 
+#include <QDir>
+#include <QFileInfo>
 #include <QJsonDocument>
 #include <QRandomGenerator>
 #include <QScopeGuard>
 #include <QSignalSpy>
-#include <QStringEncoder>
 
 #include <csignal>
 #include <sys/resource.h>
 
 using namespace retrylab;
 
-/// The settings file and the designs stored in it.
+/// The settings, the user's design files, and the upgrade from designs in the settings.
 class TestSettings : public QObject, private WindowTest
 {
     Q_OBJECT
@@ -24,17 +28,13 @@ class TestSettings : public QObject, private WindowTest
     QRandomGenerator m_random;
     int m_copies = 0;
 
-    static QByteArray bytesOf(const QString &path = QSettings().fileName())
-    {
-        QFile stored(path);
-        return stored.open(QIODevice::ReadOnly) ? stored.readAll() : QByteArray();
-    }
+    static QByteArray bytesOf(const QString &path = QSettings().fileName()) { return stored::read(path); }
     /// Uses a new folder, so that nothing comes from the cache of QSettings.
     void restartWith(const QByteArray &bytes)
     {
         const QString folder = m_folder->filePath(QString::number(++m_copies));
         QVERIFY(QDir().mkpath(folder + "/retrylab-test"));
-        QVERIFY(writeWhole(folder + "/retrylab-test/retrylab-test.ini", bytes));
+        stored::write(folder + "/retrylab-test/retrylab-test.ini", bytes);
         QSettings::setPath(QSettings::IniFormat, QSettings::UserScope, folder);
     }
     static Design titled(const QString &title)
@@ -43,22 +43,43 @@ class TestSettings : public QObject, private WindowTest
         design.ownTitle = title;
         return design;
     }
-    static QByteArray sampleFile()
+    QByteArray iniOf(const QVariantMap &values)
     {
-        return formatIni({{"learner", "Ada"},
-                          {"speed", 2},
-                          {"designs/own-1", QString::fromUtf8(writeDesign(titled("A")))},
-                          {"designs/own-2", QString::fromUtf8(writeDesign(titled("B")))}})
-            .toUtf8();
+        QSettings file(m_folder->filePath(QString::number(++m_copies)), QSettings::IniFormat);
+        for (const auto &[key, value] : values.asKeyValueRange())
+            file.setValue(key, value);
+        file.sync();
+        return bytesOf(file.fileName());
     }
-    static QStringList storedTitles()
+    static QString jsonOf(const QString &title) { return QString::fromUtf8(writeDesign(titled(title))); }
+    QByteArray oldSettings()
     {
-        const DesignShelf shelf;
+        return iniOf({{"learner", "Ada"}, {"designs/own-1", jsonOf("A")}, {"designs/own-2", jsonOf("B")}});
+    }
+    /// Starts as the app does, and returns the report.
+    static QString startUp()
+    {
+        const Result<> prepared = prepareSettings(areSettingsDamaged(), copyOldDesigns);
+        return prepared ? QString() : prepared.error().text();
+    }
+    static QString storedTitles()
+    {
         QStringList titles;
-        for (const Design &design : shelf.own())
+        for (const Design &design : DesignStore(designsFolder()).load().designs)
             titles << design.ownTitle;
         titles.sort();
-        return titles;
+        return titles.join(", ");
+    }
+    static void waitUntilSaved(const DesignShelf &shelf) { QTRY_VERIFY(!shelf.hasUnsavedEdits()); }
+    /// No file can grow beyond this size until the result is destroyed.
+    static auto fillDisk(rlim_t size)
+    {
+        std::signal(SIGXFSZ, SIG_IGN);
+        rlimit usual{};
+        getrlimit(RLIMIT_FSIZE, &usual);
+        const rlimit full{size, usual.rlim_max};
+        setrlimit(RLIMIT_FSIZE, &full);
+        return qScopeGuard([usual] { setrlimit(RLIMIT_FSIZE, &usual); });
     }
     QString warning() const
     {
@@ -83,15 +104,6 @@ class TestSettings : public QObject, private WindowTest
         for (int count = m_random.bounded(8); count > 0; --count)
             result += pick(parts);
         return result;
-    }
-    QVariant value()
-    {
-        switch (m_random.bounded(4)) {
-        case 0: return text();
-        case 1: return text().toUtf8();
-        case 2: return QStringList{text(), text(), text()}.first(m_random.bounded(4));
-        default: return flag() ? QVariant(flag()) : QVariant(number(-1, 250));
-        }
     }
     Design ownDesign(const QString &title)
     {
@@ -144,40 +156,12 @@ private Q_SLOTS:
     }
     void cleanup() { tidyUp(); }
 
-    /// Earlier releases use Qt's reader and writer, so each side must read what either wrote.
-    void everyValueTypeRoundTrips()
-    {
-        QVariantMap values;
-        QSettings ours, qt(m_folder->filePath("qt.ini"), QSettings::IniFormat);
-        for (int i = 0; i < 3000; ++i) {
-            const QString key = QString(flag() ? "someKey%1" : "section/key-%1").arg(i);
-            values[key] = value();
-            ours.setValue(key, values[key]);
-            qt.setValue(key, values[key]);
-        }
-        ours.sync();
-        qt.sync();
-        for (const QString &written : {ours.fileName(), qt.fileName()}) {
-            for (const QSettings::Format reader : {QSettings::defaultFormat(), QSettings::IniFormat}) {
-                const QString copy = m_folder->filePath(QString::number(++m_copies));
-                QVERIFY(QFile::copy(written, copy));
-                const QSettings read(copy, reader);
-                for (auto expected = values.cbegin(); expected != values.cend(); ++expected) {
-                    QVariant actual = read.value(expected.key());
-                    actual.convert(expected->metaType());
-                    QCOMPARE(actual, *expected);
-                }
-            }
-        }
-    }
-
     void everyExperimentFieldRoundTrips()
     {
         for (int i = 0; i < 300; ++i) {
             const Experiment saved = experiment();
             const QByteArray json = QJsonDocument(savedExperiment(saved)).toJson(QJsonDocument::Compact);
-            const QByteArray read = parseIni(formatIni({{"experiment", json}})).value("experiment").toByteArray();
-            QVERIFY2(experimentFromSaved(QJsonDocument::fromJson(read).object(), ExperimentModel::defaults()) == saved,
+            QVERIFY2(experimentFromSaved(QJsonDocument::fromJson(json).object(), ExperimentModel::defaults()) == saved,
                      json.constData());
         }
     }
@@ -186,10 +170,9 @@ private Q_SLOTS:
     void everyDesignRoundTrips()
     {
         QList<Design> designs;
-        DesignStore store;
-        for (int i = 0; i < 200; ++i) {
+        for (int i = 0; i < 50; ++i) {
             Design design = ownDesign(QString("설계 \"%1\"; a\\b").arg(i));
-            design.id = store.newId();
+            design.id = DesignStore::newId();
             design.recordKey = flag();
             QList<Step> steps;
             for (int count = number(0, 12); count > 0; --count)
@@ -198,10 +181,9 @@ private Q_SLOTS:
                 design.setSteps(steps);
             designs << design;
         }
-        QVERIFY(store.update({}, designs));
-        restartWith(bytesOf());
+        QVERIFY(!DesignStore(designsFolder()).update({}, designs).error);
         const DesignShelf shelf;
-        QCOMPARE(shelf.loadProblem(), "");
+        QTRY_COMPARE(shelf.own().size(), designs.size());
         for (int i = 0; i < designs.size(); ++i)
             QVERIFY2(shelf.own().value(i) == designs[i], writeDesign(designs[i]).constData());
     }
@@ -216,7 +198,7 @@ private Q_SLOTS:
                                      {"asksAtDeath", flag()},
                                      {"recentFiles", QStringList{"/a" + text(), "/b" + text()}},
                                      {"experiment", QJsonDocument(savedExperiment(experiment())).toJson(QJsonDocument::Compact)}};
-            restartWith(formatIni(values).toUtf8());
+            restartWith(iniOf(values));
             MainWindow window(WorkerPool::defaultProgram());
             window.restoreSettings();
             window.view();
@@ -229,205 +211,195 @@ private Q_SLOTS:
 
     void releasedFileOpens()
     {
-        const QString released = RETRYLAB_SOURCE_DIR "/tests/data/settings-release.conf";
-        restartWith(bytesOf(released));
-        QSettings().setValue("rewritten", true);
-        restartWith(bytesOf());
-        const QSettings original(released, QSettings::IniFormat);
-        for (const QString &key : original.allKeys())
-            QCOMPARE(QSettings().value(key), original.value(key));
-        const DesignShelf shelf;
-        QCOMPARE(shelf.own().size(), 1);
-        QVERIFY(shelf.own().constFirst().anyPayload);
+        const QByteArray released = bytesOf(RETRYLAB_SOURCE_DIR "/tests/data/settings-release.conf");
+        restartWith(released);
+        QCOMPARE(startUp(), "");
+        QCOMPARE(bytesOf(), released);
+        const auto design = loadDesign(designsFolder() + "/own-1.json");
+        QVERIFY(design && design->anyPayload);
         openWindow({1366, 768});
         QCOMPARE(warning(), "");
     }
 
-    void otherEncodingsAreRead()
+    void oldDesignsAreCopiedOnlyOnce()
     {
-        const QString ini = "[General]\r\nlearner=김한\r\n";
-        QList<QByteArray> files{"[General]\r\nlearner=\xb1\xe8\xc7\xd1\r\n"}; // CP949
-        for (const auto encoding : {QStringEncoder::Utf8, QStringEncoder::Utf16LE, QStringEncoder::Utf16BE})
-            files << QByteArray(QStringEncoder(encoding, QStringEncoder::Flag::WriteBom).encode(ini));
-        for (const QByteArray &bytes : files) {
-            restartWith(bytes);
-            QSettings().setValue("speed", 1);
-            QCOMPARE(bytesOf(), "[General]\nlearner=김한\nspeed=1\n");
-        }
-    }
-
-    void unreadableFileIsReportedAndKept()
-    {
-        const QByteArray bytes(maxSettingsBytes + 1, 'x');
-        restartWith(bytes);
-        openWindow({1024, 768});
-        QVERIFY(warning().contains(QSettings().fileName()) && warning().contains("1 MiB"));
-        QTimer::singleShot(0, this, [this] { answer("Quit without saving"); });
-        QVERIFY(m_window->close());
-        QCOMPARE(bytesOf(), bytes);
-    }
-
-    void damageCostsOnlyWhatWasDamaged_data()
-    {
-        QTest::addColumn<QByteArray>("bytes");
-        QTest::addColumn<QString>("kept");
-        QTest::addColumn<QString>("report");
-        const QByteArray good = sampleFile();
-        const auto with = [&good](const QByteArray &old, const QByteArray &other) {
-            return QByteArray(good).replace(good.indexOf(old), old.size(), other);
-        };
-        QTest::newRow("bad byte") << with("Ada", "Ren\xe9") << "A B speed"
-                                  << "defaults: learner.";
-        QTest::newRow("wrong type") << with("speed=2", "speed=fast") << "A B learner"
-                                    << "defaults: speed.";
-        QTest::newRow("line break") << with("Ada\n", QByteArray("Ada\0", 4)) << "A B speed"
-                                    << "defaults: learner.";
-        QTest::newRow("bad step") << with("commit", "comet") << "B learner speed"
-                                  << "Lost designs: A.";
-        QTest::newRow("bad field") << with("true", "1") << "B learner speed"
-                                   << "Lost designs: A.";
-        QTest::newRow("zeros") << with("commit", QByteArray(6, '\0')) << "B learner speed"
-                               << "Lost designs: A.";
-        QTest::newRow("bad header") << with("[designs]", "[des\xffgns]") << "A B learner speed"
-                                    << "were damaged";
-        QTest::newRow("misspelt header") << with("[designs]", "[dosigns]") << "A B learner speed"
-                                         << "Nothing was lost.";
-        QTest::newRow("cut off") << good.chopped(60) << "A learner speed"
-                                 << "Lost designs: ";
-        QTest::newRow("empty") << QByteArray() << ""
-                               << "unreadable part are lost";
-    }
-    void damageCostsOnlyWhatWasDamaged()
-    {
-        QFETCH(QByteArray, bytes);
-        QFETCH(QString, kept);
-        QFETCH(QString, report);
-        restartWith(bytes);
-        QVERIFY(repairSettings());
-        QString text = takeSettingsDamage().value_or(Error()).text();
-        QVERIFY2(text.contains(report) && text.contains("retrylab-test-damaged-1.ini"), qPrintable(text));
-        QCOMPARE((storedTitles() + QSettings().childKeys()).join(' '), kept);
-        QCOMPARE(bytesOf(QSettings().fileName().replace(".ini", "-damaged-1.ini")), bytes);
-        QVERIFY(repairSettings() && !takeSettingsDamage());
-
-        restartWith(sampleFile());
-        QVERIFY(repairSettings()); // Makes the last good copy.
-        QSettings open;
-        QVERIFY(writeWhole(open.fileName(), bytes));
-        open.setValue("page", 1);
-        open.sync();
-        QCOMPARE(bytesOf(open.fileName()), bytes);
-        QVERIFY(flushSettings());
-        QCOMPARE(bytesOf(), sampleFile().replace("speed", "page=1\nspeed"));
-        text = takeSettingsDamage().value_or(Error()).text();
-        QVERIFY2(text.contains("Nothing was lost."), qPrintable(text));
-    }
-
-    /// With a last good copy nothing is lost. Without one, every line that the damage does not touch survives.
-    void randomDamage()
-    {
-        const QByteArray good = bytesOf(RETRYLAB_SOURCE_DIR "/tests/data/settings-release.conf");
-        const QVariantMap values = parseIni(QString::fromUtf8(good));
-        for (int i = 0; i < 300; ++i) {
-            const int at = m_random.bounded(int(good.size()) - 1), kind = m_random.bounded(3);
-            const int length = kind == 0 ? int(good.size()) - at : std::min(flag() ? 1 : number(2, 300), int(good.size()) - at);
-            const QByteArray bytes = QByteArray(good).replace(at, length,
-                                                              QByteArray(kind == 0 ? 0 : length, kind == 1 ? '\xff' : '\0'));
-            const QByteArray where = QByteArray::number(at) + '+' + QByteArray::number(length);
-            const RecoveredSettings complete = recoverSettings(bytes, good, &DesignStore::isIntact);
-            QVERIFY2(complete.isDamaged && complete.values == values, where);
-            QVERIFY2(complete.lostKeys.isEmpty() && complete.lostDesigns.isEmpty() && !complete.mayHaveLostMore, where);
-            const RecoveredSettings partial = recoverSettings(bytes, std::nullopt, &DesignStore::isIntact);
-            for (const QString &key : values.keys()) {
-                const qsizetype start = good.indexOf('\n' + key.section('/', -1).toUtf8() + '=') + 1;
-                if (at + length <= start || at > good.indexOf('\n', start))
-                    QVERIFY2(partial.values.value(key) == values[key], where + ' ' + key.toUtf8());
-            }
-        }
-    }
-
-    /// As in the Windows registry.
-    void nativeStoreHasALastGoodCopy()
-    {
-        const auto restore = qScopeGuard([format = QSettings::defaultFormat()] { QSettings::setDefaultFormat(format); });
-        qputenv("XDG_DATA_HOME", m_folder->path().toUtf8());
-        QSettings::setPath(QSettings::NativeFormat, QSettings::UserScope, m_folder->path());
-        QSettings::setDefaultFormat(QSettings::NativeFormat);
+        const QByteArray old = oldSettings();
+        restartWith(old);
+        QCOMPARE(startUp(), "");
         DesignShelf shelf;
-        shelf.add(titled("deleted"));
+        QTRY_COMPARE(shelf.own().size(), 2);
+        shelf.choose(shelf.own()[0]);
         shelf.remove();
-        shelf.add(titled("kept"));
-        QVERIFY(!takeSettingsDamage());
-        QSettings().setValue("designs/" + shelf.current().id, "{");
-        QVERIFY(repairSettings() && takeSettingsDamage());
-        QCOMPARE(storedTitles(), QStringList{"kept"});
+        shelf.change(titled("B edited"), DesignShelf::Change::Title);
+        waitUntilSaved(shelf);
+        QCOMPARE(startUp(), "");
+        QCOMPARE(storedTitles(), "B edited");
+        QCOMPARE(bytesOf(), old);
+
+        restartWith(iniOf({{"designs/own-2", jsonOf("edited in 1.3")}, {"designs/..", jsonOf("odd key")}}));
+        QCOMPARE(startUp(), "");
+        QCOMPARE(storedTitles(), "B edited, edited in 1.3, odd key");
     }
 
-    void nothingTooLargeToReadIsWritten()
+    void designsOfARecoveryFolderAreCopiedOnlyAtTheFirstStart()
     {
-        const QByteArray before = bytesOf();
-        QSettings settings;
-        settings.setValue("learner", QString(maxSettingsBytes, 'x'));
-        const auto saved = flushSettings();
-        QVERIFY(!saved && saved.error().text().contains("limit of 1 MiB"));
-        QCOMPARE(bytesOf(), before);
+        const QString folder = recoveryRoots().constFirst() + "/left";
+        QVERIFY(QDir().mkpath(folder) && saveDesign(titled("old"), folder + "/design-1.json"));
+        QCOMPARE(startUp(), "");
+        QVERIFY(saveDesign(titled("new"), folder + "/design-2.json"));
+        QCOMPARE(startUp(), "");
+        QCOMPARE(storedTitles(), "old");
+        QVERIFY(loadDesign(folder + "/design-1.json"));
     }
 
-    void newerDesignIsKeptAndDamageIsReportedToo()
+    void backupSuppliesDamagedDesigns_data()
     {
-        const QByteArray newer = "own-1={\\\"format\\\": \\\"retrylab-design\\\"\\, \\\"version\\\": 99}";
-        restartWith("[General]\nfuture=1\n[designs]\n" + newer + "\nown-2={broken\n");
+        QTest::addColumn<bool>("isOfRegistry");
+        QTest::addColumn<int>("lostBytes");
+        QTest::newRow("intact") << false << 0;
+        QTest::newRow("cut off") << false << 60;
+        QTest::newRow("empty") << false << 100'000;
+        QTest::newRow("registry") << true << 60;
+    }
+    void backupSuppliesDamagedDesigns()
+    {
+        QFETCH(bool, isOfRegistry);
+        QFETCH(int, lostBytes);
+        const QByteArray old = oldSettings();
+        restartWith(old.left(std::max<qsizetype>(0, old.size() - lostBytes)));
+        stored::write(
+            isOfRegistry ? dataFolder() + "/retrylab-backup.conf" : QSettings().fileName().replace(".ini", "-backup.ini"), old);
+        QCOMPARE(startUp(), "");
+        QCOMPARE(storedTitles(), "A, B");
+        QVERIFY(!DesignStore(designsFolder()).load().error);
+    }
+
+    void killedCopyIsFinished()
+    {
+        restartWith(oldSettings());
+        QCOMPARE(startUp(), "");
+        QVERIFY(QFile::remove(dataFolder() + "/copied-designs.txt") && QFile::remove(designsFolder() + "/own-2.json"));
+        QCOMPARE(startUp(), "");
+        QCOMPARE(storedTitles(), "A, B");
+    }
+
+    /// QSettings itself would truncate the file, which holds the only copy of the designs.
+    void fullDiskDuringTheCopyLosesNothing()
+    {
+        const QByteArray old = oldSettings();
+        restartWith(old);
+        const QString path = QSettings().fileName();
+        QString report;
+        {
+            const auto restore = fillDisk(200);
+            report = startUp();
+            QSettings().setValue("page", 1);
+        }
+        QVERIFY2(report.contains("could not be copied") && report.contains(path), qPrintable(report));
+        QCOMPARE(bytesOf(path), old);
+        restartWith(old);
+        QCOMPARE(startUp(), "");
+        QCOMPARE(storedTitles(), "A, B");
+    }
+
+    void damagedSettingsAreResetAndKeptAside()
+    {
+        const QByteArray damaged = oldSettings().replace("own-1=", "own-1 ");
+        restartWith(damaged);
+        const QString kept = QSettings().fileName().replace(".ini", "-damaged-1.ini");
+        QVERIFY(startUp().contains(kept));
+        QCOMPARE(bytesOf(kept), damaged);
+        QCOMPARE(QSettings().allKeys(), QStringList());
+        QCOMPARE(storedTitles(), "B");
+        QCOMPARE(startUp(), "");
+    }
+
+    void unreadableDesignsAreReportedAndHideNoOther()
+    {
+        const QString newer = R"({"format": "retrylab-design", "version": 99})";
+        restartWith(iniOf({{"designs/own-1", newer}, {"designs/own-2", "{broken"}, {"designs/own-3", jsonOf("C")}}));
+        QCOMPARE(startUp(), "");
         openWindow({1024, 768});
-        QVERIFY(warning().contains("own-1: The file was created by a newer") && warning().contains("Lost designs: own-2."));
+        QTRY_VERIFY(warning().contains("own-1.json: The file was created by a newer") && warning().contains("own-2.json: "));
         QVERIFY(m_window->close());
-        QVERIFY(bytesOf().contains("99}") && bytesOf().contains("future=1"));
+        QCOMPARE(storedTitles(), "C");
+        QCOMPARE(bytesOf(designsFolder() + "/own-1.json"), newer.toUtf8());
+        QCOMPARE(bytesOf(designsFolder() + "/own-2.json"), "{broken");
     }
 
-    void fullDiskKeepsTheOldFile()
+    void designIsAFileWhateverItsTitle()
+    {
+        DesignShelf shelf;
+        shelf.add(titled("../CON: a/b*?"));
+        waitUntilSaved(shelf);
+        const QString name = shelf.current().id + ".json";
+        QCOMPARE(QDir(designsFolder()).entryList(QDir::Files), QStringList{name});
+        QCOMPARE(loadDesign(designsFolder() + '/' + name)->ownTitle, "../CON: a/b*?");
+        QVERIFY(!QSettings().childGroups().contains("designs"));
+        shelf.undoStack().undo();
+        waitUntilSaved(shelf);
+        QVERIFY(QDir(designsFolder()).isEmpty());
+    }
+
+    void actionsBeforeLoadingLoseNothing()
+    {
+        Design old = titled("old");
+        old.id = DesignStore::newId();
+        QVERIFY(!DesignStore(designsFolder()).update({}, {old}).error);
+        DesignShelf shelf;
+        shelf.add(titled("new"));
+        shelf.choose(old);
+        waitUntilSaved(shelf);
+        QVERIFY(shelf.isOwn() && shelf.current() == old);
+        QCOMPARE(shelf.all().size(), builtInDesigns().size() + 2);
+        shelf.undoStack().undo();
+        waitUntilSaved(shelf);
+        QCOMPARE(storedTitles(), "new, old");
+    }
+
+    void fullDiskKeepsTheOldDesign()
     {
         DesignShelf shelf;
         shelf.add(titled("old"));
-        openWindow({1024, 768});
-        const QByteArray before = bytesOf();
+        waitUntilSaved(shelf);
         const QSignalSpy failed(&shelf, &DesignShelf::failed);
-        bool closed = true;
         {
-            std::signal(SIGXFSZ, SIG_IGN);
-            rlimit usual{};
-            getrlimit(RLIMIT_FSIZE, &usual);
-            const auto restore = qScopeGuard([&usual] { setrlimit(RLIMIT_FSIZE, &usual); });
-            const rlimit full{rlim_t(before.size()), usual.rlim_max}; // Enough for the lock file and a partial write.
-            setrlimit(RLIMIT_FSIZE, &full);
-            shelf.add(titled("new"));
-            QTimer::singleShot(0, this, [this] { answer("Cancel"); });
-            closed = m_window->close();
-            QCOMPARE(bytesOf(), before);
+            const auto restore = fillDisk(200);
+            shelf.change(titled("new"), DesignShelf::Change::Title);
+            QTRY_COMPARE(failed.size(), 1);
         }
-        QVERIFY(!closed);
-        QCOMPARE(failed.size(), 1);
         QVERIFY(failed[0][0].value<Error>().text().contains("File too large"));
-        QVERIFY(m_window->close());
-        restartWith(bytesOf());
-        QCOMPARE(storedTitles(), (QStringList{"new", "old"}));
+        QCOMPARE(storedTitles(), "old");
+        QVERIFY(shelf.unsaved() == shelf.own());
+        shelf.save([] {});
+        waitUntilSaved(shelf);
+        QCOMPARE(storedTitles(), "new");
     }
 
     void twoWindowsKeepEachOthersDesigns()
     {
         DesignShelf first;
         first.add(titled("shared"));
+        waitUntilSaved(first);
         const Design shared = first.current();
         DesignShelf second;
+        QTRY_COMPARE(second.own().size(), 1);
         first.change(titled("edit A"), DesignShelf::Change::Title);
         first.add(titled("new"));
         second.add(titled("new"));
-        QCOMPARE(storedTitles(), (QStringList{"edit A", "new", "new 2"}));
+        waitUntilSaved(first);
+        waitUntilSaved(second);
+        const DesignShelf third;
+        QTRY_COMPARE(third.own().value(2).ownTitle, "new 2");
         second.remove();
         second.choose(shared);
         second.change(titled("edit B"), DesignShelf::Change::Title);
-        QCOMPARE(storedTitles(), (QStringList{"edit A", "edit B", "new"}));
+        waitUntilSaved(second);
+        QCOMPARE(storedTitles(), "edit A, edit B, new");
         first.choose(shared);
         first.remove();
-        QVERIFY(storedTitles().contains("edit B"));
+        waitUntilSaved(first);
+        QCOMPARE(storedTitles(), "edit A, edit B, new");
     }
 };
 

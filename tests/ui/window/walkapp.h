@@ -47,11 +47,9 @@ public:
     {
         logStep("start the app");
         sandbox.reset();
-        static_cast<void>(repairSettings()); // reportSettingsProblems() shows a failure.
         Appearance::applySaved();
         m_window = std::make_unique<MainWindow>(WorkerPool::defaultProgram());
         m_window->restoreSettings();
-        m_window->reportSettingsProblems();
         m_window->resize(1366, 768);
         m_window->show();
         m_window->openLastFile(LabFiles::lastOrAsked(m_window.get()));

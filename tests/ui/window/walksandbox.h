@@ -1,7 +1,5 @@
 #pragma once
 
-#include "pages/designs/designstore.h"
-#include "support/files/settingsfile.h"
 #include "support/i18n/language.h"
 
 #include <QDesktopServices>
@@ -46,7 +44,6 @@ public:
         QCoreApplication::setOrganizationName("retrylab-test");
         QCoreApplication::setApplicationName("retrylab-test");
         QSettings::setDefaultFormat(QSettings::IniFormat);
-        useCheckedSettingsFile(&DesignStore::isIntact);
     }
     ~Sandbox()
     {

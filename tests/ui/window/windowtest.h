@@ -5,7 +5,6 @@
 #include "pages/lab/bars/savedrunbar.h"
 #include "pages/lab/settings/killpointlist.h"
 #include "pages/lab/tracecolumn.h"
-#include "support/files/settingsfile.h"
 #include "support/i18n/language.h"
 #include "support/labtest.h"
 #include "views/guarantees/guaranteechip.h"
@@ -35,8 +34,8 @@
 
 namespace retrylab {
 
-/// The real window with real workers behind it, and what a user does to it by mouse and keys. Its settings and its lab
-/// file are in a folder of their own.
+/// The real window with real workers behind it, and what a user does to it by mouse and keys. Its settings, its data
+/// and its lab file are in a folder of their own.
 class WindowTest
 {
 protected:
@@ -49,12 +48,12 @@ protected:
         QCoreApplication::setOrganizationName(QStringLiteral("retrylab-test"));
         QCoreApplication::setApplicationName(QStringLiteral("retrylab-test"));
         QSettings::setDefaultFormat(QSettings::IniFormat);
-        useCheckedSettingsFile(&DesignStore::isIntact);
     }
     void prepare()
     {
         m_folder = std::make_unique<QTemporaryDir>();
         QSettings::setPath(QSettings::IniFormat, QSettings::UserScope, m_folder->path());
+        qputenv("XDG_DATA_HOME", m_folder->path().toUtf8());
         QSettings().setValue(QStringLiteral("asksAtDeath"), false); // Where it is tested, it is switched on.
         Language::use(QStringLiteral("en"));
     }
@@ -70,10 +69,8 @@ protected:
     /// As the settings have it.
     void openWindow(QSize size, const QString &worker = WorkerPool::defaultProgram())
     {
-        static_cast<void>(repairSettings()); // reportSettingsProblems() shows a failure.
         m_window = std::make_unique<MainWindow>(worker);
         m_window->restoreSettings();
-        m_window->reportSettingsProblems();
         m_window->resize(size);
         m_window->show();
         QVERIFY(QTest::qWaitForWindowExposed(m_window.get()));

@@ -1,5 +1,7 @@
 #include "pages/designs/designshelf.h"
 
+#include "support/platform/datafolder.h"
+
 #include <QUndoCommand>
 
 #include <algorithm>
@@ -42,10 +44,28 @@ private:
     int m_mergeId;
 };
 
-DesignShelf::DesignShelf(QObject *parent) : QObject(parent)
+DesignShelf::DesignShelf(QObject *parent) : QObject(parent), m_store(designsFolder())
 {
     m_state.current = builtInDesigns().constFirst().id;
-    m_state.own = m_store.load();
+    m_task.queueAlways([this](const BackgroundTask::Context &context) {
+        context.post([this, contents = m_store.load()] {
+            if (!contents.designs.isEmpty())
+                addLoaded(contents.designs);
+            if (contents.error)
+                Q_EMIT loadFailed(*contents.error);
+        });
+    });
+}
+
+void DesignShelf::addLoaded(const QList<Design> &designs)
+{
+    m_undo.clear(); // Its states lack these designs, so undoing would delete them.
+    m_state.own = designs + own();
+    const bool isGuestCurrent = !m_guests.isEmpty() && m_guests.constLast().id == m_state.current;
+    if (isGuestCurrent && std::ranges::find(designs, m_lastGuestId, &Design::id) != designs.end()) {
+        m_guests.removeLast(); // It was chosen before it was loaded.
+        m_state.current = m_lastGuestId;
+    }
     QHash<QString, int> uses; // Two windows may have chosen the same title.
     for (const Design &design : own())
         uses.insert(design.ownTitle, 0);
@@ -57,13 +77,13 @@ DesignShelf::DesignShelf(QObject *parent) : QObject(parent)
             ++uses[wanted];
         design.ownTitle = numberedTitle(wanted, uses[wanted]);
     }
-    m_saved = own();
+    Q_EMIT changed();
 }
 
 QList<Design> DesignShelf::unsaved() const
 {
     QList<Design> designs = own();
-    designs.removeIf([this](const Design &design) { return m_saved.contains(design); });
+    designs.removeIf([this](const Design &design) { return !m_unsaved.ids.contains(design.id); });
     return designs;
 }
 
@@ -99,6 +119,7 @@ void DesignShelf::choose(const Design &design)
         if (std::none_of(known.begin(), known.end(), isSame)) {
             one.id = QStringLiteral("guest-%1").arg(m_guests.size() + 1);
             m_guests.append(one);
+            m_lastGuestId = design.id;
         }
     }
     m_state.current = one.id;
@@ -126,7 +147,7 @@ void DesignShelf::change(const Design &design, Change what)
 
 void DesignShelf::add(Design design)
 {
-    design.id = m_store.newId();
+    design.id = DesignStore::newId();
     design.ownTitle = freeTitle(design.ownTitle, design.id);
     State next = m_state;
     next.own.append(design);
@@ -152,13 +173,28 @@ void DesignShelf::push(const State &next, int mergeId)
 
 void DesignShelf::set(const State &state)
 {
-    const auto saved = m_store.update(own(), state.own);
-    m_state = state;
-    if (saved)
-        m_saved = own();
+    store(std::exchange(m_state, state).own, [] {});
     Q_EMIT changed();
-    if (!saved)
-        Q_EMIT failed(saved.error());
+}
+
+void DesignShelf::save(const std::function<void()> &done)
+{
+    hasUnsavedEdits() ? store(own(), done) : done();
+}
+
+void DesignShelf::store(const QList<Design> &before, const std::function<void()> &done)
+{
+    ++m_runningSaves;
+    m_task.queueAlways([this, before, after = own(), done](const BackgroundTask::Context &context) {
+        context.post([this, done, unsaved = m_store.update(before, after)] {
+            --m_runningSaves;
+            m_unsaved = unsaved;
+            Q_EMIT unsavedChanged();
+            if (unsaved.error)
+                Q_EMIT failed(*unsaved.error);
+            done();
+        });
+    });
 }
 
 /// Two of the same title could not be told apart in a list.

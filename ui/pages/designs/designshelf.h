@@ -2,14 +2,18 @@
 
 #include "model/design/design.h"
 #include "pages/designs/designstore.h"
+#include "session/backgroundtask.h"
 
 #include <QObject>
 #include <QUndoStack>
 
+#include <functional>
+#include <optional>
+
 namespace retrylab {
 
-/// The designs to work on: the built-in ones, which stay as they are, and the user's own, which are kept in the settings.
-/// Each change is one step of an undo stack.
+/// The designs to work on: the built-in ones, which stay as they are, and the user's own, which are files in designsFolder().
+/// These are loaded and saved in the background. Each change is one step of an undo stack.
 class DesignShelf : public QObject
 {
     Q_OBJECT
@@ -35,15 +39,22 @@ public:
     /// The current one, if it is the user's own.
     void remove();
     QUndoStack &undoStack() { return m_undo; }
-    QString loadProblem() const { return m_store.loadProblem(); }
     /// The user's designs whose latest change could not be saved.
     QList<Design> unsaved() const;
+    const std::optional<Error> &saveError() const { return m_unsaved.error; }
+    /// Whether a change is still being saved, or could not be.
+    bool hasUnsavedEdits() const { return m_runningSaves > 0 || saveError(); }
+    /// Retries the unsaved changes, then calls `done`: at once if there are none.
+    void save(const std::function<void()> &done);
 
 Q_SIGNALS:
     /// Another design is current, or it is another than before.
     void changed();
     /// A change could not be saved. It stays in effect, and is saved with the next one.
     void failed(const retrylab::Error &error);
+    void unsavedChanged();
+    /// Some design files are unreadable. The others have been loaded.
+    void loadFailed(const retrylab::Error &error);
 
 private:
     struct State
@@ -54,13 +65,18 @@ private:
     class Command;
     void push(const State &next, int mergeId = -1);
     void set(const State &state);
+    void addLoaded(const QList<Design> &designs);
+    void store(const QList<Design> &before, const std::function<void()> &done);
     QString freeTitle(const QString &wanted, const QString &except) const;
 
     State m_state;
     QList<Design> m_guests;
-    QList<Design> m_saved; ///< own() after the last successful save.
+    QString m_lastGuestId; ///< The ID with which the last guest was chosen.
+    DesignStore::Unsaved m_unsaved;
+    int m_runningSaves = 0;
     QUndoStack m_undo;
-    DesignStore m_store;
+    DesignStore m_store; ///< Belongs to the background thread.
+    BackgroundTask m_task{QStringLiteral("designs")};
 };
 
 } // namespace retrylab

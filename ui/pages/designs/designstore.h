@@ -3,36 +3,49 @@
 #include "model/design/design.h"
 
 #include <QCoreApplication>
+#include <QDir>
 #include <QHash>
-#include <QSettings>
+#include <QMap>
 #include <QStringList>
+
+#include <optional>
 
 namespace retrylab {
 
-/// Stores the user's designs in the settings, which other windows may change at the same time.
+/// Stores each of the user's designs as ID.json in a folder, which other windows may change at the same time.
+/// The methods block on the disk.
 class DesignStore
 {
     Q_DECLARE_TR_FUNCTIONS(DesignStore)
 public:
-    /// Whether this is a design, or may be one from a newer version. Anything else in the settings is damage.
-    static bool isIntact(const QByteArray &json);
+    struct Contents
+    {
+        QList<Design> designs;      ///< In order of creation.
+        std::optional<Error> error; ///< Lists the unreadable files, which are left alone.
+    };
+    struct Unsaved
+    {
+        QStringList ids;
+        std::optional<Error> error;
+    };
 
-    /// In order of creation. Unreadable designs stay in the settings, and loadProblem() reports them.
-    QList<Design> load();
-    /// Empty if every design was loaded.
-    QString loadProblem() const;
-    /// Writes only what differs. If another window has changed the same design, its version is kept as a copy.
-    Result<> update(const QList<Design> &before, const QList<Design> &after);
-    /// Unique across windows.
-    QString newId();
+    explicit DesignStore(const QString &folder) : m_folder(folder) {}
+
+    /// Unique across windows. Does not block.
+    static QString newId();
+
+    Contents load();
+    /// Writes what differs, and what earlier calls could not write. If another window has changed the same design, its version
+    /// is kept as a copy.
+    Unsaved update(const QList<Design> &before, const QList<Design> &after);
 
 private:
-    void replace(const QString &id, const QString &json);
+    QString pathOf(const QString &id) const;
+    Result<> replace(const QString &id, const std::optional<Design> &design);
 
-    QSettings m_settings;
-    QHash<QString, QString> m_lastSeen; ///< JSON by design ID, as this window last read or wrote it.
-    QStringList m_unreadable;           ///< The ID of each, with the reason.
-    qint64 m_lastNumber = 0;
+    QDir m_folder;
+    QHash<QString, QByteArray> m_lastSeen;          ///< Each file by ID, as this window last read or wrote it.
+    QMap<QString, std::optional<Design>> m_pending; ///< No value means that the design was deleted.
 };
 
 } // namespace retrylab

@@ -1,11 +1,11 @@
 #include "window/recovery/quitprompt.h"
 
 #include "pages/course/progressstore.h"
+#include "pages/designs/designshelf.h"
 #include "session/backgroundtask.h"
 #include "support/base/errorhistory.h"
 #include "support/files/atomicwrite.h"
 #include "support/files/ownfolder.h"
-#include "support/files/settingsfile.h"
 #include "window/recovery/opensources.h"
 
 #include <QDir>
@@ -39,9 +39,9 @@ QList<Error> writeCopyToNewFolder(const UnsavedWork &work, const QString &wanted
 
 } // namespace
 
-QuitPrompt::QuitPrompt(QWidget *window, OpenSources &sources, std::function<ProgressStore *()> answers,
+QuitPrompt::QuitPrompt(QWidget *window, OpenSources &sources, DesignShelf &designs, std::function<ProgressStore *()> answers,
                        std::function<UnsavedWork()> collect)
-    : m_window(window), m_sources(sources), m_answers(std::move(answers)), m_collect(std::move(collect))
+    : m_window(window), m_sources(sources), m_designs(designs), m_answers(std::move(answers)), m_collect(std::move(collect))
 {
 }
 
@@ -51,16 +51,17 @@ bool QuitPrompt::mayQuit()
         return false;
     ProgressStore *answers = m_answers();
     const bool savesAnswers = answers && answers->hasUnsavedEdits();
-    if (!savesAnswers && m_sources.unsavedEdits().isEmpty())
+    if (!savesAnswers && !m_designs.hasUnsavedEdits() && m_sources.unsavedEdits().isEmpty())
         return ask({});
     m_isWaiting = true;
     const auto decide = [this, answers] {
         m_isWaiting = false;
-        const bool hasFailed = (answers && answers->saveError()) || !m_sources.failedCode().isEmpty();
+        const bool hasFailed = (answers && answers->saveError()) || m_designs.saveError() || !m_sources.failedCode().isEmpty();
         if (hasFailed ? ask({}) : mayQuit())
             Q_EMIT confirmed();
     };
-    m_sources.save([answers, savesAnswers, decide] { savesAnswers ? answers->refresh(decide) : decide(); });
+    const auto saveAnswers = [answers, savesAnswers, decide] { savesAnswers ? answers->refresh(decide) : decide(); };
+    m_designs.save([this, saveAnswers] { m_sources.save(saveAnswers); });
     return false;
 }
 
@@ -74,8 +75,8 @@ bool QuitPrompt::ask(const QList<Error> &copyErrors)
     }
     if (const auto error = m_answers() ? m_answers()->saveError() : std::nullopt)
         text << tr("Your latest answers have not been saved.") + u' ' + recordError(*error);
-    if (const auto saved = flushSettings(); !saved)
-        text << recordError(saved.error());
+    if (const auto &error = m_designs.saveError())
+        text << recordError(*error);
     if (text.isEmpty())
         return true;
     for (const Error &error : copyErrors)

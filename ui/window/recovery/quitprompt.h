@@ -10,17 +10,18 @@ class QWidget;
 
 namespace retrylab {
 
+class DesignShelf;
 class OpenSources;
 class ProgressStore;
 
-/// Before quitting, saves answers, code, designs and settings. If that fails, asks whether to retry, save a copy elsewhere or
+/// Before quitting, saves answers, code and designs. If that fails, asks whether to retry, save a copy elsewhere or
 /// lose them.
 class QuitPrompt : public QObject
 {
     Q_OBJECT
 public:
     /// `answers` returns null while the window has no lessons page. `collect` returns what a copy must contain.
-    QuitPrompt(QWidget *window, OpenSources &sources, std::function<ProgressStore *()> answers,
+    QuitPrompt(QWidget *window, OpenSources &sources, DesignShelf &designs, std::function<ProgressStore *()> answers,
                std::function<UnsavedWork()> collect);
 
     /// True if everything is saved or the user gives it up. If a write has to finish first, returns false and emits confirmed()
@@ -36,6 +37,7 @@ private:
 
     QWidget *m_window;
     OpenSources &m_sources;
+    DesignShelf &m_designs;
     std::function<ProgressStore *()> m_answers;
     std::function<UnsavedWork()> m_collect;
     bool m_isWaiting = false;

@@ -1,13 +1,10 @@
 #include "window/recovery/unsavedwork.h"
 
 #include "course/lessons/jsonfields.h"
-#include "course/progress/progressrecovery.h"
 #include "model/design/designfile.h"
-#include "pages/designs/designstore.h"
 #include "support/files/atomicwrite.h"
-#include "support/files/initext.h"
 #include "support/files/ownfolder.h"
-#include "support/files/settingsfile.h"
+#include "support/upgrades/settingsupgrade.h"
 
 #include <QDir>
 #include <QFile>
@@ -72,20 +69,15 @@ Result<> readRecoveryPart(const QFileInfo &part, RecoveryFolder &folder)
         folder.work.lecture = *runs;
         readLectureOrigin(folder);
     } else if (part.fileName() == kAnswersPart) {
-        const auto read = recoverProgress(path);
-        if (!read)
-            return read.error();
-        folder.work.answers = read->progress;
-        if (const auto &damage = read->damage)
-            folder.errors << Error{ErrorCode::BadArgument, damage->text(), damage->reason.text()};
+        const auto answers = Progress::load(path);
+        if (!answers)
+            return answers.error();
+        folder.work.answers = *answers;
     } else if (part.fileName() == kSettingsPart) {
-        const auto bytes = readWhole(path, maxSettingsBytes);
-        if (!bytes)
-            return bytes.error();
-        const RecoveredSettings read = recoverSettings(*bytes, std::nullopt, &DesignStore::isIntact);
-        folder.work.settings = read.values;
-        if (read.isDamaged)
-            folder.errors << Error{ErrorCode::BadArgument, settingsDamageText(read, path), {}};
+        const auto settings = readOldPreferences(path);
+        if (!settings)
+            return settings.error();
+        folder.work.settings = *settings;
     } else if (QDir::match(codePartPatterns(), part.fileName())) {
         const auto code = readCodePart(path);
         if (!code)
@@ -122,8 +114,6 @@ QList<Error> writeRecoveryFolder(const UnsavedWork &work, const QString &path)
         const QString name = u"design-%1.json"_s.arg(i + 1);
         note(name, saveDesign(work.designs[i], folder.filePath(name)));
     }
-    if (!work.settings.isEmpty())
-        note(kSettingsPart, writeWhole(folder.filePath(kSettingsPart), formatIni(work.settings).toUtf8()));
     if (!work.lecture.isEmpty())
         note(kLecturePart, writeLecturePart(work, folder));
     for (const QFileInfo &part : recoveryPartsIn(path)) {

@@ -10,7 +10,7 @@
 #include <QVariantMap>
 
 // A recovery folder holds work that could not be saved in its usual place, as one ordinary file for each part:
-// lecture.retrylab (with lecture.json, which names its original), progress.json, design-N.json, settings.conf and
+// lecture.retrylab (with lecture.json, which names its original), progress.json, design-N.json and
 // the files of unsavedcode.h. The functions block on the disk.
 namespace retrylab {
 
@@ -21,7 +21,7 @@ struct UnsavedWork
     QDateTime lectureModified; ///< Of that file when it was last read or written. Invalid if Save must ask for a name.
     Progress answers;          ///< Only the lessons that have changed.
     QList<Design> designs;
-    QVariantMap settings;
+    QVariantMap settings; ///< Only read: see readOldPreferences().
     QList<UnsavedCode> code = {};
 
     bool isEmpty() const
