@@ -5,11 +5,9 @@
 
 #include <QRegularExpression>
 #include <QSet>
-#include <QStringDecoder>
 
 #include <algorithm>
 #include <array>
-#include <optional>
 
 namespace retrylab {
 
@@ -18,30 +16,6 @@ using namespace Qt::StringLiterals;
 namespace {
 
 constexpr char kUtf8Mark[] = "\xEF\xBB\xBF";
-
-struct SpreadsheetText
-{
-    QString text;
-    QString guessedEncoding = {};
-};
-
-/// A Western Excel saves in Windows-1252. Its accented letters stand alone, unlike the letters of other scripts.
-std::optional<SpreadsheetText> spreadsheetText(const QByteArray &bytes)
-{
-    if (const auto text = decodedText(bytes)) {
-        const bool isUnicode = bytes.isValidUtf8() || bytes.contains('\0'); // UTF-16 and UTF-32 have zero bytes.
-        return SpreadsheetText{*text, isUnicode ? QString() : u"CP949"_s};
-    }
-    static const QRegularExpression otherScriptOrUtf8(uR"([\x80-\xff]{3}|[\xc2-\xc5][\x80-\xbf]|[\x00\x81\x8d\x8f\x90\x9d])"_s),
-        beyondLatin1(uR"([\x80-\x9f])"_s);
-    const QString latin = QString::fromLatin1(bytes), name = u"Windows-1252"_s;
-    if (latin.contains(otherScriptOrUtf8))
-        return std::nullopt;
-    if (!latin.contains(beyondLatin1))
-        return SpreadsheetText{latin, name};
-    QStringDecoder western("windows-1252"); // Available only if Qt was built with ICU.
-    return western.isValid() ? std::optional(SpreadsheetText{western(bytes), name}) : std::nullopt;
-}
 
 /// A title above the header may have no separators.
 QChar separatorOfHeader(const QString &text)
@@ -59,28 +33,16 @@ QChar separatorOfHeader(const QString &text)
 
 Result<CsvTable> CsvTable::parse(const QByteArray &bytes)
 {
-    const auto decoded = spreadsheetText(bytes);
-    CsvTable table;
-    const auto split = table.split(decoded ? decoded->text : QString::fromUtf8(bytes));
-    if (!decoded)
+    const auto text = decodedText(bytes);
+    if (!text)
         return Error{ErrorCode::BadArgument,
-                     ProgramText::tr("Row %1 is not valid UTF-8. In your spreadsheet, save the sheet as CSV UTF-8.")
-                         .arg(table.firstRowWith(QChar::ReplacementCharacter) + 1),
+                     ProgramText::tr("It is not valid UTF-8. Download it again, or save it in Excel as “CSV UTF-8”."),
                      {}};
-    if (!split)
+    CsvTable table;
+    if (const auto split = table.split(*text); !split)
         return split.error();
-    table.m_guessedEncoding = decoded->guessedEncoding;
-    table.m_hasByteOrderMark = decoded->text.toUtf8() != bytes;
+    table.m_hasByteOrderMark = text->toUtf8() != bytes;
     return table;
-}
-
-qsizetype CsvTable::firstRowWith(QChar character) const
-{
-    qsizetype row = 0;
-    const auto hasCharacter = [character](const Cell &cell) { return cell.text.contains(character); };
-    while (row + 1 < m_rows.size() && std::ranges::none_of(m_rows[row].cells, hasCharacter))
-        ++row;
-    return row;
 }
 
 Result<> CsvTable::split(QString content)

@@ -13,7 +13,7 @@ public:
     /// How far down a header is looked for, since a teacher may have added a title.
     static constexpr qsizetype maxRowsAboveHeader = 10;
 
-    /// Accepts the encodings and separators with which spreadsheets save. An error gives only the reason.
+    /// Accepts the separators with which spreadsheets save. An error gives only the reason.
     static Result<CsvTable> parse(const QByteArray &bytes);
 
     qsizetype rowCount() const { return m_rows.size(); }
@@ -28,9 +28,7 @@ public:
     void removeRows(const QList<qsizetype> &rows);
 
     QChar separator() const { return m_separator; }
-    /// "CP949" or "Windows-1252". Empty for Unicode, which needs no guess.
-    QString guessedEncoding() const { return m_guessedEncoding; }
-    /// Always UTF-8. It has a byte-order mark if the original had one or another encoding, so that Excel can open it.
+    /// Always UTF-8. It has a byte-order mark if the original had one, so that Excel can open it.
     QByteArray toBytes(QChar separator) const;
 
 private:
@@ -46,11 +44,9 @@ private:
     };
 
     Result<> split(QString content);
-    qsizetype firstRowWith(QChar character) const;
 
     QList<Row> m_rows;
     QChar m_separator = u',';
-    QString m_guessedEncoding;
     bool m_hasByteOrderMark = false;
 };
 

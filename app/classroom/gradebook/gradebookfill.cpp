@@ -171,11 +171,6 @@ QStringList gradebookReport(const FilledGradebook &result, const Gradebook &book
         lines << ProgramText::tr(
                      "The column’s title in the copy is “%1”, because Canvas would skip the original as one of its totals.")
                      .arg(inOneLine(title));
-    if (const QString encoding = book.table.guessedEncoding(); !encoding.isEmpty())
-        lines << ProgramText::tr(
-                     "The sheet was not in UTF-8, and was read as %1. If text in the copy looks wrong, save the sheet "
-                     "as CSV UTF-8 and fill it in again.")
-                     .arg(encoding);
     return lines;
 }
 

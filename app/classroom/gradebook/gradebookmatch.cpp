@@ -1,7 +1,6 @@
 #include "classroom/gradebook/gradebookmatch.h"
 
 #include "classroom/gradebook/moodlematcher.h"
-#include "classroom/gradebook/sheetencoding.h"
 #include "classroom/results/platformnames.h"
 #include "model/design/request.h"
 #include "support/i18n/contexts.h"
@@ -108,11 +107,7 @@ QList<StudentMatch> matchStudents(const Gradebook &book, const QList<Submission>
 Result<> checkGradebookMatches(const Gradebook &book, const QList<Submission> &submissions)
 {
     const QList<StudentMatch> matches = matchStudents(book, submissions);
-    const bool hasMatch = std::ranges::any_of(matches, [](const StudentMatch &match) { return !match.submissions.isEmpty(); });
-    const bool hasOtherName = std::ranges::any_of(matches, [](const StudentMatch &match) { return !match.otherName.isEmpty(); });
-    if (const auto decoded = checkGuessedEncoding(book, submissions, matches); !decoded && (hasMatch || hasOtherName))
-        return decoded.error();
-    if (hasMatch)
+    if (std::ranges::any_of(matches, [](const StudentMatch &match) { return !match.submissions.isEmpty(); }))
         return Done{};
     return Error{ErrorCode::BadArgument, noMatchReason(book, submissions, matches), {}};
 }

@@ -18,7 +18,7 @@ struct StudentMatch
 /// One for each of the book's students. An ID from another platform is never a match, even if the numbers are equal.
 QList<StudentMatch> matchStudents(const Gradebook &book, const QList<Submission> &submissions);
 
-/// Fails if no student matches, which suggests the wrong file, or if the names suggest the wrong encoding.
+/// Fails if no student matches, which suggests the wrong file.
 Result<> checkGradebookMatches(const Gradebook &book, const QList<Submission> &submissions);
 
 } // namespace retrylab

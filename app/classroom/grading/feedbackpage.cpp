@@ -4,8 +4,8 @@
 #include "export/sheet/sheet.h"
 #include "handlers/checks/programstage.h"
 #include "handlers/report/programtext.h"
-#include "handlers/stages/sourcetext.h"
 #include "model/design/request.h"
+#include "support/files/textfile.h"
 #include "support/i18n/contexts.h"
 #include "support/i18n/language.h"
 
@@ -52,8 +52,7 @@ QString feedbackText(const QString &plain)
 QString numberedCode(const QByteArray &bytes)
 {
     constexpr qsizetype kMaxLines = 1000, kLongestLine = 300;
-    const auto code = decodeSource(bytes);
-    QStringList lines = code ? code->split(u'\n') : QStringList();
+    QStringList lines = readableText(bytes).split(u'\n');
     while (!lines.isEmpty() && lines.constLast().trimmed().isEmpty())
         lines.removeLast();
     const bool isCut = lines.size() > kMaxLines;

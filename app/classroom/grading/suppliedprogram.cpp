@@ -1,8 +1,8 @@
 #include "classroom/grading/suppliedprogram.h"
 
 #include "handlers/stages/newprogram.h"
-#include "handlers/stages/sourcetext.h"
 #include "handlers/stages/starter.h"
+#include "support/files/textfile.h"
 
 #include <QFile>
 #include <QRegularExpression>
@@ -33,13 +33,13 @@ SuppliedProgram suppliedProgramIn(const QByteArray &code, const Assignment &assi
 {
     // The examples of earlier versions lack this setting.
     static const QRegularExpression durabilitySetting(uR"((?:[\w.]+\(["'])?PRAGMA synchronous=EXTRA(?:["']\))?;?)"_s);
-    const auto text = decodeSource(code);
-    if (!text)
+    const QString text = readableText(code);
+    if (text.isEmpty())
         return SuppliedProgram::None;
     const auto equals = [&text](const QString &supplied, const QString &suffix) {
-        return withoutCommentsAndLayout(*text, suffix) == withoutCommentsAndLayout(supplied, suffix);
+        return withoutCommentsAndLayout(text, suffix) == withoutCommentsAndLayout(supplied, suffix);
     };
-    if (isStarterCode(*text, assignment) || equals(templateText(assignment.starter), u"py"_s))
+    if (isStarterCode(text, assignment) || equals(templateText(assignment.starter), u"py"_s))
         return SuppliedProgram::Starter;
     for (const QString &language : assignment.service ? QStringList() : programLanguages()) {
         const QString suffix = programSuffix(language), example = templateText(u"submit."_s + suffix);

@@ -6,6 +6,7 @@
 #include "handlers/tracing/tracerecorder.h"
 #include "storage/labfile/scratchfolder.h"
 #include "support/files/atomicwrite.h"
+#include "support/files/textfile.h"
 #include "support/i18n/contexts.h"
 
 #include <QFileInfo>
@@ -196,7 +197,7 @@ QString sourcePathOf(const ProgramCommand &command)
         words.removeFirst();
     const auto source = std::ranges::find_if(words, [](const QString &word) {
         const auto bytes = readSourceBytes(word);
-        return bytes && decodeSource(*bytes);
+        return bytes && textOf(*bytes);
     });
     return source == words.end() ? QString() : QFileInfo(*source).absoluteFilePath();
 }

@@ -3,6 +3,7 @@
 #include "handlers/assignments/assignments.h"
 #include "handlers/stages/sourcetext.h"
 #include "support/files/atomicwrite.h"
+#include "support/files/textfile.h"
 #include "support/platform/datafolder.h"
 
 #include <QCryptographicHash>
@@ -51,16 +52,16 @@ Result<SourceFile::Synced> SourceFile::sync(const QString &base, const QString &
     const auto bytes = readSourceBytes(path);
     if (!bytes)
         return bytes.error();
-    const auto stored = decodeSource(*bytes);
-    // Decoding changes an encoding declaration, so compare the bytes too.
+    const auto stored = textOf(*bytes);
+    // Pasted text can have characters that decoding changes or rejects, so compare the bytes too.
     const auto holds = [&](const QString &one) { return (stored && *stored == one) || *bytes == encodeSource(one, *bytes); };
     if (holds(text))
         return Synced{Change::None, text};
     if (holds(base))
         return write(*bytes, Change::Saved);
+    if (!stored)
+        return stored.error();
     if (text == base) {
-        if (!stored)
-            return stored.error();
         keepText(SourceVersion::Kind::Reloaded);
         return Synced{Change::Loaded, *stored};
     }
@@ -74,6 +75,8 @@ Result<> SourceFile::replace(const QString &text) const
     const auto previous = QFileInfo::exists(path) ? readSourceBytes(path) : Result<QByteArray>(QByteArray());
     if (!previous)
         return previous.error();
+    if (const auto decoded = textOf(*previous); !decoded)
+        return decoded.error();
     if (!previous->isEmpty()) {
         if (auto kept = versions.add({SourceVersion::Kind::Replaced, *previous}); !kept)
             return kept;

@@ -4,7 +4,7 @@
 
 namespace retrylab {
 
-/// A source file that is edited both in the app and in other editors.
+/// A source file that is edited both in the app and in other editors. A file that cannot be decoded is never overwritten.
 struct SourceFile
 {
     QString path;

@@ -1,12 +1,9 @@
 #include "handlers/stages/sourcetext.h"
 
-#include "support/files/textfile.h"
-
 #include <QCoreApplication>
 #include <QDir>
 #include <QFile>
 #include <QFileInfo>
-#include <QRegularExpression>
 
 namespace retrylab {
 
@@ -36,20 +33,6 @@ Result<QByteArray> readSourceBytes(const QString &path)
     if (file.error() != QFile::NoError)
         return failure(file.errorString());
     return bytes;
-}
-
-Result<QString> decodeSource(const QByteArray &bytes)
-{
-    static const QRegularExpression declaration(QStringLiteral(R"(\A(?:[ \t]*(?:#.*)?\n)??[ \t]*#.*?coding[:=][ \t]*([-\w.]+))"));
-    auto text = textOf(bytes);
-    if (!text)
-        return text;
-    if (text->contains(QChar::Null))
-        return Error{ErrorCode::BadArgument, SourceFileText::tr("The file is not a text file."), {}};
-    const auto found = declaration.match(*text);
-    if (found.hasMatch() && !found.captured(1).remove(u'-').startsWith(u"utf8", Qt::CaseInsensitive))
-        text->replace(found.capturedStart(1), found.capturedLength(1), QStringLiteral("utf-8"));
-    return text;
 }
 
 QByteArray encodeSource(const QString &text, const QByteArray &previous)

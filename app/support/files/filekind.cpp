@@ -5,6 +5,7 @@
 
 #include <QFile>
 #include <QFileInfo>
+#include <QJsonDocument>
 #include <QJsonValue>
 
 #include <algorithm>
@@ -37,7 +38,8 @@ FileKind kindOfContent(const QByteArray &bytes)
         return FileKind::Database;
     if (bytes.startsWith(runFileMark))
         return FileKind::Runs;
-    if (bytes.size() < kBytesToRecognise && JsonText(bytes).document[u"format"].toString() == designFormatName)
+    if (bytes.size() < kBytesToRecognise &&
+        QJsonDocument::fromJson(readableText(bytes).toUtf8())[u"format"].toString() == designFormatName)
         return FileKind::Design;
     QByteArray narrow = bytes;
     if (bytes.left(8).contains('\0')) // An editor may have saved the page as UTF-16 or UTF-32.

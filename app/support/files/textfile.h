@@ -10,11 +10,13 @@
 
 namespace retrylab {
 
-/// Decodes UTF-8, UTF-16 or UTF-32, with or without a byte-order mark, or Korean in CP949 (Notepad's "ANSI"), and converts line
-/// endings to LF. Rejects other encodings. An error gives only the reason; the caller names the file.
+/// Decodes UTF-8, or the encoding that a byte-order mark names, and converts line endings to LF. Rejects anything else.
+/// An error gives only the reason; the caller names the file.
 Result<QString> textOf(const QByteArray &bytes);
 /// The same, but keeps the line endings.
 Result<QString> decodedText(const QByteArray &bytes);
+/// For showing or recognising a file, never for saving it: like textOf(), but invalid bytes become U+FFFD. Empty if it is binary.
+QString readableText(const QByteArray &bytes);
 
 /// Decodes a file with textOf() and parses it as JSON. On failure, `trouble` describes the error.
 struct JsonText

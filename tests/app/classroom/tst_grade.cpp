@@ -298,6 +298,21 @@ private Q_SLOTS:
         QVERIFY2(noteText(record).contains(note) && !noteText(record).contains("No program"), qPrintable(noteText(record)));
     }
 
+    /// Python accepts the program only if it gets these very bytes. The comment does not hide that it is the starter.
+    void aProgramInAnotherEncodingIsGradedUnchanged()
+    {
+        const QByteArray comment = "# coding: cp949\n# \xc7\xd1\xb1\xdb\n";
+        const QByteArray check = "assert '\xc7\xd1' == '\\ud55c'\n";
+        const QByteArray starter = programTemplate("starter.py");
+        const Ended ended = grade({{"a.py", comment + check + starter}, {"b.py", comment + starter}}, {"--format", "json"});
+        QCOMPARE(ended.code, 0);
+        const QString first = rowsOf(ended).at(0)["note"].toString(), second = rowsOf(ended).at(1)["note"].toString();
+        QVERIFY2(first.contains("duplicate job"), qPrintable(first));
+        QVERIFY2(second.contains("the starter, unchanged"), qPrintable(second));
+        const QByteArray page = bytesOfFile(path("class/pages/a.html"));
+        QVERIFY(page.contains("import sqlite3") && page.contains("\ufffd"));
+    }
+
     SLOW EXHAUSTIVE void strictDurability()
     {
         const HistorySample histories;

@@ -181,10 +181,7 @@ private Q_SLOTS:
         QTest::newRow("Unicode text") << QByteArray(QStringEncoder(QStringEncoder::Utf16LE, QStringEncoder::Flag::WriteBom)(
                                              QString::fromUtf8(sheetWith(korean).replace(',', '\t'))))
                                       << Platform::Moodle << mark + filled;
-        QTest::newRow("CP949") << QByteArray("\xbd\xc4\xba\xb0\xc0\xda,\xbc\xba\xc0\xfb,Max\r\n\xb0\xa1 7,,100")
-                               << Platform::Moodle << mark + "식별자,성적,Max\r\n가 7,80.00,100";
-        QTest::newRow("German") << QByteArray(
-                                       "ID;Name;Bewertung;Bestwertung;\xc4nderbar\nTeilnehmer/in7;M\xfcller, A;;12,50;Ja\n")
+        QTest::newRow("German") << mark + "ID;Name;Bewertung;Bestwertung;Änderbar\nTeilnehmer/in7;Müller, A;;12,50;Ja\n"
                                 << Platform::Moodle
                                 << mark + "ID,Name,Bewertung,Bestwertung\nTeilnehmer/in7,\"Müller, A\",10.00,\"12,50\"\n";
         QTest::newRow("odd maximum") << QByteArray("Identifier,Grade,Maximum grade\nParticipant 7,,0.009") << Platform::Moodle
@@ -218,14 +215,13 @@ private Q_SLOTS:
         QTEST(fill(sheet, platform, {{"7", 4}}).file, "expected");
     }
 
-    void theReportNamesAddedRowsAndAGuessedEncoding()
+    void theReportNamesAddedRows()
     {
-        const QByteArray sheet = "Identifier,Full name,Grade,Maximum grade\nParticipant 7,M\xfcller,,5\n,,,\nMean,,4,\n";
+        const QByteArray sheet = "Identifier,Full name,Grade,Maximum grade\nParticipant 7,Müller,,5\n,,,\nMean,,4,\n";
         const auto book = parseGradebook(sheet);
         const QString report = gradebookReport(fill(sheet, Platform::Moodle, {{"7", 4}}), *book, book->columns[0], "a")
                                    .join('\n');
-        QVERIFY2(report.contains("no student ID: row 4 (Mean 4)\n") && report.contains("read as Windows-1252"),
-                 qPrintable(report));
+        QVERIFY2(report.contains("no student ID: row 4 (Mean 4)\n"), qPrintable(report));
     }
 
     void theManualHasTheUploadSteps()
@@ -287,11 +283,12 @@ private Q_SLOTS:
         QTest::newRow("the download") << zipOf({{"a.py", "x"}}) << "is a zip file";
         QTest::newRow("PDF") << QByteArray("%PDF-1.7\n\xe2\xe3\xcf\xd3") << "is a PDF";
         QTest::newRow("login page") << QByteArray("<!DOCTYPE html>\n<html lang=\"en\">") << "web page";
-        QTest::newRow("Cyrillic") << QByteArray(
-                                         "Identifier,Full name,Grade\nParticipant 7,Ada,\nParticipant 8,\xc8\xe2\xe0\xed\xa0,")
-                                  << "Row 3 is not valid UTF-8";
+        QTest::newRow("CP949") << QByteArray("Identifier,Name,Grade\nP7,\xb1\xe8\xc7\xcf\xb4\xc3,") << "as “CSV UTF-8”";
+        QTest::newRow("Windows-1252") << QByteArray("Identifier,Name,Grade\nP7,M\xfcller,") << "as “CSV UTF-8”";
         QTest::newRow("UTF-8 with one Western row")
-            << QByteArray("Identifier,Name,Grade\nP7,Müller,\nP8,M\xfcller,") << "Row 3 is not valid UTF-8";
+            << QByteArray("Identifier,Name,Grade\nP7,Müller,\nP8,M\xfcller,") << "as “CSV UTF-8”";
+        QTest::newRow("UTF-16 without a mark")
+            << QByteArray(QStringEncoder(QStringEncoder::Utf16LE)(u"Identifier,Name,Grade\nP7,Ada,")) << "as “CSV UTF-8”";
         QTest::newRow("truncated") << sheetWith(kMoodleWorksheet).chopped(20) << "Row 4";
     }
     void refusals()

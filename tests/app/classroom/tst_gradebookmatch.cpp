@@ -180,15 +180,6 @@ private Q_SLOTS:
                "Left unchanged, because the worksheet says that their grades cannot be changed: Ada L (7)";
         QTest::newRow("one Canvas student") << sheetWith(kCanvasExport) << QStringList{"kben_8_2_homework3.py"} << "- 1 -"
                                             << "";
-        const QByteArray western = worksheet("Full name,Status", {"7,H\xe9l\xe8ne R,s", "8,Mu\xf1oz K,s"});
-        QTest::newRow("Windows-1252, confirmed") << western << folders({"Hélène R_7"}) << "1 -"
-                                                 << "Muñoz K (8)";
-        QTest::newRow("letters that the code pages share")
-            << worksheet("Full name,Status", {"7,Ada L,s", "8,M\xfcller K,s"}) << folders({"Ada L_7"}) << "1 -"
-            << "Müller K (8)";
-        QTest::newRow("CP949") << worksheet("Full name,Status", {"7,Ada L,s", "8,\xb1\xe8\xc7\xcf\xb4\xc3,s"})
-                               << folders({"Ada L_7"}) << "1 -"
-                               << "김하늘 (8)";
     }
     void cases()
     {
@@ -219,15 +210,6 @@ private Q_SLOTS:
         QTest::newRow("another platform") << canvas << folders({"Ada L_7"}) << "the download is from Moodle";
         QTest::newRow("anonymous") << canvas << QStringList{"anon_k2Lm9_71_a.py", "anon_Zq81x_73_a.py"} << "anonymous IDs";
         QTest::newRow("only resembles Canvas") << canvas << QStringList{"lab_7_2026_kim.py"} << "such as “lab_7_2026_kim”";
-        for (const auto &[encoding, bytes, name] :
-             {std::tuple("Windows-1250", "Dvo\xf8\xe1k A", "Dvořák A"), std::tuple("Windows-1254", "Y\xfdlmaz A", "Yılmaz A"),
-              std::tuple("Mac Roman", "M\x9fller A", "Müller A"), std::tuple("GBK", "\xc0\xee\xb7\xbc", "李芳")}) {
-            const QByteArray sheet = worksheet("Full name,Status", {"7,Ada L,s", "8," + QByteArray(bytes) + ",s"});
-            QTest::addRow("%s, submitted", encoding) << sheet << folders({"Ada L_7", QString(name) + "_8"}) << "row 3 reads";
-            QTest::addRow("%s, not submitted", encoding) << sheet << folders({"Ada L_7"}) << "row 3 reads";
-        }
-        QTest::newRow("Windows-1257") << worksheet("Full name,Status", {"7,Ada L,s", "8,Egl\xeb K,s"})
-                                      << folders({"Ada L_7", "Eglė K_8"}) << "row 3 reads";
     }
     void refusals()
     {

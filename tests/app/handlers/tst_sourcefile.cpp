@@ -2,7 +2,6 @@
 #include "handlers/stages/sourcefile.h"
 #include "handlers/stages/sourcetext.h"
 #include "support/labtest.h"
-#include "support/platform/codepage.h"
 
 #include <QDir>
 #include <QFile>
@@ -43,17 +42,14 @@ private Q_SLOTS:
         QTest::addColumn<QByteArray>("after");
         QTest::newRow("LF") << QByteArray("a\n") << "a\n" << QByteArray("a\n# 끝\n");
         QTest::newRow("BOM, CRLF") << QByteArray("\xef\xbb\xbfx\r\n") << "x\n" << QByteArray("\xef\xbb\xbfx\r\n# 끝\r\n");
-        QTest::newRow("CP949") << QByteArray("# -*- coding: cp949 -*-\r\n# \xc7\xd1\xb1\xdb\r\n")
-                               << "# -*- coding: utf-8 -*-\n# 한글\n"
-                               << QByteArray("# -*- coding: utf-8 -*-\r\n# 한글\r\n# 끝\r\n");
+        QTest::newRow("declaration") << QByteArray("# coding: cp949\n") << "# coding: cp949\n"
+                                     << QByteArray("# coding: cp949\n# 끝\n");
     }
     void keepsTheFormat()
     {
         QFETCH(QByteArray, before);
         QFETCH(QString, text);
         QFETCH(QByteArray, after);
-        if (before.contains("cp949") && fromKoreanCodePage("\xc7\xd1").isEmpty())
-            QSKIP("This Qt cannot decode CP949.");
         write(m_file.path, before);
         QCOMPARE(m_file.sync({}, {})->text, text);
         QCOMPARE(m_file.sync(text, text)->change, Change::None);
@@ -79,13 +75,18 @@ private Q_SLOTS:
         QCOMPARE(stored(), "theirs");
     }
 
-    void reportsAnUnknownEncoding()
+    void neverOverwritesAnotherEncoding()
     {
-        write(m_file.path, "# caf\xe9\n");
-        const auto loaded = m_file.sync({}, {});
-        QVERIFY(!loaded && loaded.error().text().contains("UTF-8"));
-        QCOMPARE(m_file.sync({}, "restored")->change, Change::Conflict);
-        QCOMPARE(m_file.versions.list().value(0).bytes, "# caf\xe9\n");
+        for (const QByteArray &bytes :
+             {QByteArray("# caf\xe9\n"), QByteArray("# coding: cp949\n# \xc7\xd1\xb1\xdb\n"), QByteArray("a\0\n\0", 4)}) {
+            write(m_file.path, bytes);
+            const auto loaded = m_file.sync({}, {});
+            QVERIFY(!loaded && loaded.error().text().contains("UTF-8"));
+            QVERIFY(!m_file.sync({}, "restored"));
+            QVERIFY(!m_file.sync("base", "typed"));
+            QVERIFY(!m_file.replace("recovered"));
+            QCOMPARE(stored(), bytes);
+        }
     }
 
     void recreatesOnlyTheCourseFile()

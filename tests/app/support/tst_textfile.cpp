@@ -1,10 +1,13 @@
 #include "course/lessons/markdown.h"
 #include "course/lessons/prose.h"
 #include "model/design/designfile.h"
+#include "support/files/filekind.h"
 #include "support/files/textfile.h"
 #include "support/labtest.h"
 
 #include <QStringConverter>
+
+#include <utility>
 
 using namespace retrylab;
 
@@ -25,42 +28,42 @@ class TestTextFile : public QObject
 {
     Q_OBJECT
 private Q_SLOTS:
-    void anyEncodingThatIsMarkedOrPlain()
+    void utf8OrWhatTheMarkSays()
     {
         using Encoding = QStringConverter::Encoding;
         const Design design = *findDesign(u"outbox");
-        for (const Encoding encoding :
-             {Encoding::Utf8, Encoding::Utf16LE, Encoding::Utf16BE, Encoding::Utf32LE, Encoding::Utf32BE}) {
-            for (const bool hasMark : {false, true}) {
-                for (const char *end : {"\n", "\r\n", "\r"}) {
-                    const QString saved = QString(kKorean).replace(u'\n', QString::fromLatin1(end));
-                    const auto text = textOf(encoded(saved, encoding, hasMark));
-                    QVERIFY(text);
-                    QCOMPARE(*text, kKorean);
-                }
-                const auto read = readDesign(encoded(QString::fromUtf8(writeDesign(design)), encoding, hasMark));
-                QVERIFY2(read, qPrintable(read ? QString() : read.error().text()));
-                QCOMPARE(read->steps, design.steps);
+        for (const auto &[encoding, hasMark] :
+             {std::pair(Encoding::Utf8, false), std::pair(Encoding::Utf8, true), std::pair(Encoding::Utf16LE, true),
+              std::pair(Encoding::Utf16BE, true), std::pair(Encoding::Utf32LE, true), std::pair(Encoding::Utf32BE, true)}) {
+            for (const char *end : {"\n", "\r\n", "\r"}) {
+                const QString saved = QString(kKorean).replace(u'\n', QString::fromLatin1(end));
+                const auto text = textOf(encoded(saved, encoding, hasMark));
+                QVERIFY(text);
+                QCOMPARE(*text, kKorean);
             }
+            const auto read = readDesign(encoded(QString::fromUtf8(writeDesign(design)), encoding, hasMark));
+            QVERIFY2(read, qPrintable(read ? QString() : read.error().text()));
+            QCOMPARE(read->steps, design.steps);
         }
     }
 
-    void koreanAsNotepadSavesIt()
+    /// Its kind protects it from being overwritten by an export.
+    void aDesignInAnotherEncodingIsRecognisedButNotRead()
     {
-        const QByteArray marked("{\"title\": \"\xa1\xb0\xc0\xe7\xbd\xc3\xb5\xb5\xa1\xb1 \xa1\xa4 \xbf\xac\xbd\xc0\"}");
-        const QByteArray rare("\x8c"
-                              "c\xb9\xe6\xb0\xa2\xc7\xcf \xbc\x84\xbd\xc3\xc4\xdd\xb6\xf3 \xbf\xac\xbd\xc0 "
-                              "\xb9\xae\xc1\xa6\xc0\xd4\xb4\xcf\xb4\xd9");
-        QVERIFY(textOf(marked));
-        QVERIFY(textOf(rare));
-        QCOMPARE(*textOf(marked), QStringLiteral("{\"title\": \"“재시도” · 연습\"}"));
-        QCOMPARE(*textOf(rare), QStringLiteral("똠방각하 펲시콜라 연습 문제입니다"));
+        const QByteArray design = "{\"format\": \"retrylab-design\", \"version\": 1, \"title\": \"\xbf\xac\xbd\xc0\", "
+                                  "\"steps\": [\"insert-job\", \"reply\"]}";
+        QCOMPARE(kindOfContent(design), FileKind::Design);
+        const auto read = readDesign(design);
+        QVERIFY(!read && read.error().text().contains("Save it again with UTF-8"));
     }
 
     /// Read as something else it would be nonsense: so the cause is named.
     void otherCodePages_data()
     {
         QTest::addColumn<QByteArray>("bytes");
+        QTest::newRow("Korean") << QByteArray("\xbf\xac\xbd\xc0 \xb9\xae\xc1\xa6");
+        QTest::newRow("UTF-16 without a mark") << encoded("{}", QStringConverter::Utf16LE, false);
+        QTest::newRow("UTF-32 without a mark") << encoded("{}", QStringConverter::Utf32BE, false);
         QTest::newRow("German") << QByteArray("Gr\xf6\xdf"
                                               "e und \xdc"
                                               "bung");
@@ -83,67 +86,70 @@ private Q_SLOTS:
         QVERIFY(text.error().text().contains("UTF-8"));
     }
 
-    void jsonWithCurlyQuotes()
-    {
-        for (const char *json : {"{“a”: 1}", "{\"a\": “b”}", "{\n\"a\": 1,\n‘b’: 2}"}) {
-            const JsonText text(json);
-            QVERIFY(text.trouble);
-            QVERIFY2(text.trouble->why.contains("curly"), json);
-        }
-        const JsonText other("{\"a\": \"“b”\",,,,,,,,\n1}");
-        QVERIFY(other.trouble && !other.trouble->why.contains("curly"));
-    }
-
     void typosInJson_data()
     {
         QTest::addColumn<QString>("correct");
         QTest::addColumn<QString>("typed");
         QTest::addColumn<int>("line");
-        QTest::addColumn<QString>("cause");
-        const auto row = [](const char *correct, const char *typed, int line, const char *cause) {
-            QTest::addRow("%s: %s", cause, typed) << correct << typed << line << cause;
+        const auto row = [](const char *correct, const char *typed, int line) {
+            QTest::addRow("%s as %s", correct, typed) << correct << typed << line;
         };
-        row("1,", "1", 2, "comma is missing");
-        row("\"a\", ", "\"a\" ", 4, "comma is missing");
-        row("true},", "true}", 6, "comma is missing");
-        row("1,", "1,,", 2, "extra comma");
-        row("1,", "1;", 2, "comma instead");
-        row("1,", ",", 2, "value is missing");
-        row("1,", "01,", 2, "number");
-        row("1,", "60s,", 2, "number");
-        row("1,", "1, // one", 2, "comments");
-        row("\"version\":", "\"version\"", 2, "colon");
-        row("\"version\":", "\"version\" =", 2, "colon");
-        row("\"version\"", "version", 2, "name in double quotes");
-        row("\"version\"", "'version'", 2, "single quotes");
-        row("\"version\": ", "\"version\":\u00a0", 2, "invisible");
-        row("셋째 주\"", "셋째 주", 3, "closing quote");
-        row("셋째 주\"", "셋째 주”", 3, "curly");
-        row("셋째 주", "a \"b\" c", 3, "quote inside");
-        row("\"a\",", "\"a,", 4, "closing quote");
-        row("\"a\"", "a", 4, "needs double quotes");
-        row("\"b\"]", "\"b\",]", 4, "remove the comma");
-        row("\"b\"]", "\"b\"", 5, "list on line 4");
-        row("\"b\"]", "\"b\"}", 4, "closed with ]");
-        row("true", "True", 6, "true, false and null");
-        row("true}", "true", 7, "{ on line 6");
-        row("{}\n]", "{},\n]", 7, "remove the comma");
-        row("]\n}", "]\n", 1, "never closed");
-        row("]\n}", "]\n}}", 9, "more text");
-        row("{\n\"version", "```json\n{\n\"version", 1, "code fence");
+        row("1,", "1", 3);
+        row("\"a\", ", "\"a\" ", 4);
+        row("true},", "true}", 7);
+        row("1,", "1,,", 2);
+        row("1,", "1;", 2);
+        row("1,", ",", 2);
+        row("1,", "01,", 2);
+        row("1,", "60s,", 2);
+        row("1,", "1, // one", 2);
+        row("1,", "1 /* one */,", 2);
+        row("\"version\":", "\"version\"", 2);
+        row("\"version\"", "version", 2);
+        row("\"version\"", "'version'", 2);
+        row("\"version\"", "“version”", 2);
+        row("{}", "“c”", 7);
+        row("셋째 주\"", "셋째 주", 4);
+        row("셋째 주\"", "셋째 주”", 4);
+        row("셋째 주", "a \"b\" c", 3);
+        row("\"a\"", "a", 4);
+        row("\"b\"]", "\"b\",]", 4);
+        row("\"b\"]", "\"b\"}", 4);
+        row("true", "True", 6);
+        row("true}", "true,}", 6);
+        row("{}\n]", "{},\n]", 8);
+        row("]\n}", "]\n", 8);
+        row("]\n}", "]\n}\n}", 10);
+        row("{\n\"version", "```json\n{\n\"version", 1);
+        // Qt's parser accepts these, and drops a part of the text.
+        row("\"runs\"", "\"steps\"", 5);
+        row("true}", "true, \"key\": false}", 6);
+        row("셋째 주", "C:\\data", 3);
     }
     void typosInJson()
     {
         QFETCH(const QString, correct);
         QFETCH(const QString, typed);
-        QFETCH(const QString, cause);
+        QFETCH(const int, line);
         QString json = "{\n\"version\": 1,\n\"title\": \"셋째 주\",\n\"steps\": [\"a\", \"b\"],\n\"runs\": [\n{\"key\": "
                        "true},\n{}\n]\n}";
         QVERIFY(!JsonText(json.toUtf8()).trouble && json.count(correct) == 1);
         const JsonText text(json.replace(correct, typed).toUtf8());
         QVERIFY(text.trouble);
-        QVERIFY2(text.trouble->why.contains(cause), qPrintable(text.trouble->why));
-        QTEST(int(text.trouble->line), "line");
+        QCOMPARE(text.trouble->line, line);
+        QVERIFY2(text.trouble->why.contains("“" + json.section(u'\n', line - 1, line - 1) + "”"), qPrintable(text.trouble->why));
+    }
+
+    void aFieldMayRecurInOtherObjectsAndInText()
+    {
+        QVERIFY(!JsonText(R"({"a": {"a": "a", "b": "\"a\": {\\"}, "b": [{"a": "}"}, {"a": "it\'s \u00e9\n"}]})").trouble);
+    }
+
+    void theQuotedLineIsShortAndShowsInvisibleCharacters()
+    {
+        const JsonText text("{\"a\": \"" + QByteArray(5000, 'x') + "\",\u00a0\x1b" + QByteArray(5000, 'y'));
+        QVERIFY(text.trouble && text.trouble->why.size() < 300);
+        QVERIFY2(text.trouble->why.contains("x\",\ufffd\ufffdy"), qPrintable(text.trouble->why));
     }
 
     void headingsAsPeopleTypeThem()

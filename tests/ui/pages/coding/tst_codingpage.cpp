@@ -328,6 +328,18 @@ private Q_SLOTS:
         QCOMPARE(SourceFile::ofCourse().versions.list().value(0).bytes, "mine\n");
     }
 
+    void autosaveNeverOverwritesAnotherEncoding()
+    {
+        openStage();
+        editor().replaceCode("mine\n");
+        QVERIFY(writeWhole(path(), "# caf\xe9\n"));
+        QTRY_VERIFY(statusLine().contains("not saved"));
+        QVERIFY2(notice().contains("Save it again with UTF-8"), qPrintable(notice()));
+        m_page.reset();
+        QCOMPARE(*readSourceBytes(path()), "# caf\xe9\n");
+        QCOMPARE(SourceFile::ofCourse().versions.list().value(0).bytes, "mine\n");
+    }
+
     void textBeforeTheLoadIsNeverSaved()
     {
         const SourceFile file = SourceFile::at(m_folder->filePath("mine.py"));

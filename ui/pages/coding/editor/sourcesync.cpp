@@ -195,7 +195,7 @@ void SourceSync::restore(const QString &text)
     if (const QString old = editedText(); !old.isEmpty() && old != text)
         addVersion({SourceVersion::Kind::Replaced, old.toUtf8()});
     m_editor.replaceCode(text);
-    m_isLoaded = true; // A version may also replace a file that cannot be decoded.
+    m_isLoaded = true; // A version can be edited and tested even if the file cannot be read.
     sync();
 }
 

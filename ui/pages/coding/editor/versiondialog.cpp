@@ -1,7 +1,7 @@
 #include "pages/coding/editor/versiondialog.h"
 
-#include "handlers/stages/sourcetext.h"
 #include "pages/coding/editor/codeeditor.h"
+#include "support/files/textfile.h"
 #include "widgets/windowsize.h"
 
 #include <QDialogButtonBox>
@@ -42,7 +42,7 @@ VersionDialog::VersionDialog(const QList<SourceVersion> &versions, const QString
     }
     connect(list, &QListWidget::currentRowChanged, this, [all, preview, restore](int row) {
         const SourceVersion version = all.value(row);
-        const auto text = decodeSource(version.bytes);
+        const auto text = textOf(version.bytes);
         preview->setPlainText(text ? *text : text.error().text() + u'\n' + QDir::toNativeSeparators(version.path));
         restore->setEnabled(row >= 0 && bool(text));
     });
