@@ -8,6 +8,7 @@
 #include "classroom/grading/gradestore.h"
 #include "classroom/grading/submissionreader.h"
 #include "cli/handlers.h"
+#include "cli/nameencodingoption.h"
 #include "cli/progressline.h"
 #include "handlers/assignments/assignments.h"
 #include "handlers/sandbox/confinement.h"
@@ -138,7 +139,7 @@ const Assignment &assignmentToGrade(const Invocation &call, const QString &path)
 {
     if (call.has(u"assignment") || call.has(u"command") || call.has(u"build"))
         return assignmentWithId(call.value(u"assignment"));
-    const auto found = readSubmissions(path);
+    const auto found = readSubmissions(path, {}, handlerAssignment(), nameEncodingOf(call));
     const Assignment &likely = found ? likelyAssignmentOf(found->submissions) : handlerAssignment();
     if (&likely != &handlerAssignment())
         complain(CommandLineText::tr("testing with --assignment %1").arg(likely.id));
@@ -313,9 +314,11 @@ int gradeCommand(const Invocation &call, const Options &options)
     if (assignment.service && (call.has(u"command") || call.has(u"build")))
         return usageError(
             CommandLineText::tr("the assignment %1 is Python only, so --command and --build do not apply").arg(assignment.id));
-    const auto found = readSubmissions(path, {}, assignment);
+    const auto found = readSubmissions(path, {}, assignment, nameEncodingOf(call));
     if (!found)
         return runError(found.error());
+    if (const auto checked = checkNameEncoding(call, found->undecodedNames); !checked)
+        return usageError(checked.error().text());
     const GradingSettings settings = withOptions(settingsOfClass(found->submissions, assignment), call);
     reportKeptSettings(settings, call, assignment);
     const GradingOptions grading{.command = settings.command,
@@ -351,7 +354,7 @@ int gradeCommand(const Invocation &call, const Options &options)
         }
         printGrades(grades, assignment, call, options);
         complain(noProgramAdvice(call, path));
-        return found->damage ? runError(*found->damage) : ExitUnexpected;
+        return ExitUnexpected;
     }
     if (const auto checked = pages.check(gradebook.has_value()); !checked)
         return usageError(checked.error().text() + u' ' +
@@ -362,8 +365,7 @@ int gradeCommand(const Invocation &call, const Options &options)
             CommandLineText::tr("Nothing was run. If you trust them, or this is a virtual machine, add --unconfined."));
     if (const auto claimed = pages.claim(); !claimed)
         return runError(claimed.error());
-    const int code = GradingRun(call, options, assignment, found->submissions, pages, gradebook).run(grading);
-    return found->damage ? runError(*found->damage) : code;
+    return GradingRun(call, options, assignment, found->submissions, pages, gradebook).run(grading);
 }
 
 } // namespace retrylab

@@ -1,5 +1,6 @@
 #include "classroom/results/classsheets.h"
 #include "cli/handlers.h"
+#include "cli/nameencodingoption.h"
 #include "course/lessons/lessoncheck.h"
 #include "course/lessons/lessonreader.h"
 #include "course/lessons/lessonrunner.h"
@@ -156,9 +157,11 @@ int lessonsCollectCommand(const Invocation &call, const Options &options)
             complain(error.text());
         lessons = own.lessons + lessons;
     }
-    const auto read = readClassroom(QDir(call.value(u"path")).absolutePath(), lessons);
+    const auto read = readClassroom(QDir(call.value(u"path")).absolutePath(), lessons, {}, nameEncodingOf(call));
     if (!read)
         return runError(read.error());
+    if (const auto checked = checkNameEncoding(call, read->undecodedNames); !checked)
+        return usageError(checked.error().text());
     const Classroom classroom = hidesNames ? read->withoutNames() : *read;
     for (const Classroom::Note &note : classroom.notes)
         complain(printableText(QStringLiteral("%1: %2").arg(note.file, note.text)).replace(u'\n', QChar::ReplacementCharacter));
@@ -171,8 +174,6 @@ int lessonsCollectCommand(const Invocation &call, const Options &options)
     if (call.has(u"bom"))
         QTextStream(stdout) << QChar(QChar::ByteOrderMark);
     options.print(options.format == Format::Table ? withShortTexts(sheet) : options.format == Format::Csv ? forSpreadsheet(sheet) : sheet);
-    if (classroom.damage)
-        return runError(*classroom.damage);
     return classroom.learners.isEmpty() ? ExitUnexpected : ExitOk;
 }
 

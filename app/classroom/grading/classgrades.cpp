@@ -89,11 +89,13 @@ GradingSettings settingsOfClass(const QList<Submission> &submissions, const Assi
     return settings;
 }
 
-ClassGrades readClassGrades(const QString &download, const Assignment &assignment, const std::stop_token &stop)
+ClassGrades readClassGrades(const QString &download, const Assignment &assignment, NameEncoding encoding,
+                            const std::stop_token &stop)
 {
     const QFileInfo file(download);
-    ClassGrades grades{.assignment = &assignment, .downloadTime = file.isFile() ? file.lastModified() : QDateTime()};
-    const auto found = readSubmissions(download, stop, assignment);
+    ClassGrades grades{
+        .assignment = &assignment, .downloadTime = file.isFile() ? file.lastModified() : QDateTime(), .nameEncoding = encoding};
+    const auto found = readSubmissions(download, stop, assignment, encoding);
     if (!found) {
         grades.problem = found.error();
         return grades;

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "classroom/grading/gradestore.h"
+#include "classroom/results/nameencoding.h"
 
 #include <stop_token>
 
@@ -26,6 +27,7 @@ struct ClassGrades
     std::optional<Error> problem = {}; ///< The download cannot be read, or grading cannot start.
 
     QDateTime downloadTime = {}; ///< When the download was last modified. Invalid for a folder, which also gets other files.
+    NameEncoding nameEncoding = NameEncoding::Cp437;
 
     /// Takes over the reviews of unchanged submissions, and their results if these lack them. The store may not have them all.
     void carryOver(const ClassGrades &earlier);
@@ -44,7 +46,8 @@ struct ClassGrades
 GradingSettings settingsOfClass(const QList<Submission> &submissions, const Assignment &assignment);
 
 /// Only the results that were made with settingsOfClass() count. Runs nothing. Blocks.
-ClassGrades readClassGrades(const QString &download, const Assignment &assignment, const std::stop_token &stop = {});
+ClassGrades readClassGrades(const QString &download, const Assignment &assignment, NameEncoding encoding,
+                            const std::stop_token &stop = {});
 
 /// Fails if the file has been replaced since ClassGrades::downloadTime. Blocks.
 Result<> checkDownloadUnchanged(const QString &download, const QDateTime &time);

@@ -18,8 +18,8 @@ struct GradeRecord
     const Assignment *assignment = &handlerAssignment();
     Grade::Status testStatus = Grade::Status::Review;
     QList<CheckResult::Status> stages = {}; ///< In the assignment's order.
-    QList<CheckResult::Status> rules = {};  ///< The same. Empty in a result of version 1.
-    QList<int> warningCounts = {};          ///< For each rule, or else each stage. Empty in a result of version 1.
+    QList<CheckResult::Status> rules = {};  ///< The same. A stored result may lack them, and the warnings.
+    QList<int> warningCounts = {};          ///< For each rule, or else each stage.
     bool givesPartialCredit = false;
     bool isStrict = false;
     bool isAtRisk = false;

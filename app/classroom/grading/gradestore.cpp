@@ -1,10 +1,10 @@
 #include "classroom/grading/gradestore.h"
 
 #include "classroom/results/platformnames.h"
-#include "handlers/report/programtext.h"
 #include "support/files/atomicwrite.h"
 #include "support/files/damagedfile.h"
 #include "support/files/filelock.h"
+#include "support/files/jsonserializer.h"
 #include "support/files/writeerror.h"
 #include "support/i18n/contexts.h"
 #include "support/platform/datafolder.h"
@@ -12,21 +12,56 @@
 #include <QCryptographicHash>
 #include <QDir>
 #include <QFile>
-#include <QJsonArray>
 #include <QJsonDocument>
 #include <QJsonObject>
 #include <QLockFile>
 
 #include <algorithm>
-#include <array>
 
 namespace retrylab {
 
 using namespace Qt::StringLiterals;
 
+template<>
+inline constexpr auto
+    enumNames<CheckResult::Status> = nameTable<CheckResult::Status>({{CheckResult::Status::Passed, u"passed"},
+                                                                     {CheckResult::Status::Failed, u"failed"},
+                                                                     {CheckResult::Status::NotRun, u"not-run"}});
+
+template<typename Archive>
+void fields(Archive &archive, GradeSection &section)
+{
+    archive(u"heading", section.heading);
+    archive(u"text", section.text);
+}
+
+/// Each version has only added fields, so the defaults are all that an older file needs.
+template<typename Archive>
+void fields(Archive &archive, GradeStore::TestResult &result)
+{
+    archive(u"stages", result.record.stages);
+    archive(u"rules", result.record.rules);
+    archive(u"warningCounts", result.record.warningCounts);
+    archive(u"checker", result.record.checkerRevision);
+    archive(u"note", result.record.note);
+    archive(u"sections", result.record.sections);
+    archive(u"mainFile", result.record.mainFile);
+    archive(u"failureLines", result.record.failureLines);
+    archive(u"command", result.settings.command);
+    archive(u"build", result.settings.build);
+    archive(u"mainName", result.settings.mainName);
+    archive(u"strict", result.settings.isStrict);
+    archive(u"partialCredit", result.settings.givesPartialCredit);
+}
+
 namespace {
 
-constexpr int kResultVersion = 3, kEditVersion = 2;
+struct GradeJson : FileJson
+{
+    static constexpr bool allowsUnknownFields = true;
+};
+
+constexpr int kGradesVersion = 3;
 constexpr int kMostWarnings = 100;
 constexpr QLatin1StringView kResultSuffix("-result.json"), kEditSuffix("-edit.json"), kConflictInfix("-conflict-");
 
@@ -66,12 +101,12 @@ QJsonObject readGradeFile(const QString &path)
     const bool isOpen = QFileInfo(path).isFile() && file.open(QIODevice::ReadOnly);
     const QJsonObject json = isOpen ? QJsonDocument::fromJson(file.read(kMaxBytes)).object() : QJsonObject();
     const int version = json[u"version"].toInt();
-    return version >= 1 && version <= kResultVersion ? json : QJsonObject();
+    return version >= 1 && version <= kGradesVersion ? json : QJsonObject();
 }
 
 Result<> writeGradeFile(const QString &path, QJsonObject json, const Submission &submission)
 {
-    json[u"version"] = path.endsWith(kResultSuffix) ? kResultVersion : kEditVersion;
+    json[u"version"] = kGradesVersion;
     json[u"student"] = submission.student;
     if (const auto created = createDurableFolder(QFileInfo(path).path()); !created)
         return created.error();
@@ -113,63 +148,6 @@ bool belongsToAnotherName(const QString &folder, const Submission &submission)
         const QString name = readGradeFile(file.filePath()).value(u"student").toString();
         return mayBeHidden(name) || isSamePersonName(name, submission.student);
     });
-}
-
-QList<CheckResult::Status> statusesIn(const QJsonArray &ids)
-{
-    using Status = CheckResult::Status;
-    QList<Status> statuses;
-    for (const auto &id : ids) {
-        for (const Status status : std::array{Status::Passed, Status::Failed, Status::NotRun}) {
-            if (id.toString() == checkStatusId(status))
-                statuses << status;
-        }
-    }
-    return statuses;
-}
-
-QJsonArray statusesJson(const QList<CheckResult::Status> &statuses)
-{
-    QJsonArray ids;
-    for (const CheckResult::Status status : statuses)
-        ids << checkStatusId(status);
-    return ids;
-}
-
-std::optional<GradeStore::TestResult> readResultFile(const QString &path, const Submission &submission,
-                                                     const Assignment &assignment)
-{
-    const QJsonObject json = readGradeFile(path);
-    const bool isPartialCreditChosen = json[u"partialCredit"].toBool();
-    GradeRecord record = emptyRecord(submission, assignment);
-    record.stages = statusesIn(json[u"stages"].toArray());
-    record.rules = statusesIn(json[u"rules"].toArray());
-    record.givesPartialCredit = isPartialCreditChosen && !assignment.rules.isEmpty();
-    const bool needsRules = record.givesPartialCredit || !record.rules.isEmpty();
-    if (record.stages.size() != record.maxScore() || (needsRules && record.rules.size() != assignment.rules.size()) ||
-        json[u"superseded"].toBool() != isSupersededHandIn(submission))
-        return std::nullopt;
-    record.testStatus = json[u"status"].toString() == gradeStatusId(Grade::Status::Graded) ? Grade::Status::Graded
-                                                                                           : Grade::Status::Review;
-    record.isStrict = json[u"strict"].toBool();
-    record.isAtRisk = json[u"atRisk"].toBool();
-    record.isRiskUndecided = json[u"atRisk"].isNull();
-    record.checkerRevision = json[u"checker"].toInt();
-    record.note = json[u"note"].toString();
-    for (const auto &section : json[u"sections"].toArray())
-        record.sections.append({section.toObject().value(u"heading").toString(), section.toObject().value(u"text").toString()});
-    record.mainFile = json[u"mainFile"].toString();
-    if (const auto file = std::ranges::find(submission.files, record.mainFile, &SubmittedFile::path);
-        file != submission.files.end())
-        record.code = file->data;
-    for (const auto &line : json[u"failureLines"].toArray())
-        record.failureLines << line.toInt();
-    for (const auto &count : json[u"warningCounts"].toArray())
-        record.warningCounts << std::clamp(count.toInt(), 0, kMostWarnings);
-    return GradeStore::TestResult{record,
-                                  {json[u"command"].toString(), json[u"build"].toString(), json[u"mainName"].toString(),
-                                   record.isStrict, isPartialCreditChosen},
-                                  QDateTime::fromString(json[u"time"].toString(), Qt::ISODateWithMs)};
 }
 
 } // namespace
@@ -214,6 +192,27 @@ Result<> GradeStore::checkReadable() const
     return Done{};
 }
 
+const Submission &GradeStore::storedAs(const Submission &submission, QLatin1StringView suffix) const
+{
+    const auto isStored = [&](const Submission &one) { return QFileInfo::exists(stemOf(one) + suffix); };
+    if (submission.aliases.empty() || isStored(submission))
+        return submission;
+    const auto alias = std::ranges::find_if(submission.aliases, isStored);
+    return alias == submission.aliases.end() ? submission : *alias;
+}
+
+TeacherEdit GradeStore::latestEdit(const Submission &submission) const
+{
+    const QFileInfoList files = QFileInfo(stemOf(submission)).dir().entryInfoList({u'*' + kEditSuffix}, QDir::Files, QDir::Time);
+    if (!files.isEmpty())
+        return readEdit(files.constFirst().filePath(), *m_assignment).value_or(TeacherEdit());
+    for (const Submission &alias : submission.aliases) {
+        if (TeacherEdit edit = latestEdit(alias); !edit.isEmpty())
+            return edit;
+    }
+    return {};
+}
+
 QString GradeStore::keyOf(const Submission &submission) const
 {
     return folderByIdOf(submission) + u'/' + fingerprintOf(submission) + u'/' + submission.platformName;
@@ -221,21 +220,32 @@ QString GradeStore::keyOf(const Submission &submission) const
 
 std::optional<GradeStore::TestResult> GradeStore::readResult(const Submission &submission) const
 {
-    auto result = readResultFile(stemOf(submission) + kResultSuffix, submission, *m_assignment);
-    if (!result && submission.former) {
-        result = readResult(*submission.former);
-        if (result) {
-            result->record.student = submission.student;
-            result->record.id = submission.id;
-            result->record.platform = submission.platform;
-        }
-    }
+    const Submission &stored = storedAs(submission, kResultSuffix);
+    const QJsonObject json = readGradeFile(stemOf(stored) + kResultSuffix);
+    TestResult result{
+        emptyRecord(submission, *m_assignment), {}, QDateTime::fromString(json[u"time"].toString(), Qt::ISODateWithMs)};
+    if (!readJson<GradeJson>(json, result) || json[u"superseded"].toBool() != isSupersededHandIn(submission))
+        return std::nullopt;
+    GradeRecord &record = result.record;
+    record.givesPartialCredit = result.settings.givesPartialCredit && !m_assignment->rules.isEmpty();
+    const bool needsRules = record.givesPartialCredit || !record.rules.isEmpty();
+    if (record.stages.size() != record.maxScore() || (needsRules && record.rules.size() != m_assignment->rules.size()))
+        return std::nullopt;
+    if (json[u"status"].toString() == gradeStatusId(Grade::Status::Graded))
+        record.testStatus = Grade::Status::Graded;
+    record.isStrict = result.settings.isStrict;
+    record.isAtRisk = json[u"atRisk"].toBool();
+    record.isRiskUndecided = json[u"atRisk"].isNull();
+    for (int &count : record.warningCounts)
+        count = std::clamp(count, 0, kMostWarnings);
+    if (const auto file = std::ranges::find(stored.files, record.mainFile, &SubmittedFile::path); file != stored.files.end())
+        record.code = file->data;
     return result;
 }
 
 Review GradeStore::readReview(const Submission &submission) const
 {
-    const QString stem = stemOf(submission);
+    const QString stem = stemOf(storedAs(submission, kEditSuffix));
     const QFileInfo file(stem + kEditSuffix);
     Review review;
     if (const auto edit = readEdit(file.filePath(), *m_assignment)) {
@@ -247,10 +257,8 @@ Review GradeStore::readReview(const Submission &submission) const
             ProgramText::tr("Your score and comment for %1 cannot be read. The file %2 is damaged, or from a newer Retry Lab.")
                 .arg(submission.student, QDir::toNativeSeparators(file.filePath())),
             {}};
-    } else if (const auto others = file.dir().entryInfoList({u'*' + kEditSuffix}, QDir::Files, QDir::Time); !others.isEmpty()) {
-        review.outdatedEdit = readEdit(others.constFirst().filePath(), *m_assignment).value_or(TeacherEdit());
-    } else if (submission.former) {
-        return readReview(*submission.former);
+    } else {
+        review.outdatedEdit = latestEdit(submission);
     }
     QStringList conflicts = conflictFilesOf(stem);
     if (!file.exists()) // The same number and files with another name: either somebody else, or a student or group was renamed.
@@ -265,38 +273,19 @@ Review GradeStore::readReview(const Submission &submission) const
 
 Result<> GradeStore::writeResult(const Submission &submission, const GradeRecord &record, const GradingSettings &settings) const
 {
-    QJsonArray sections, lines, warningCounts;
-    for (const int count : record.warningCounts)
-        warningCounts << count;
-    for (const GradeSection &section : record.sections)
-        sections << QJsonObject{{u"heading"_s, section.heading}, {u"text"_s, section.text}};
-    for (const int line : record.failureLines)
-        lines << line;
-    return writeGradeFile(stemOf(submission) + kResultSuffix,
-                          {{u"status"_s, gradeStatusId(record.testStatus)},
-                           {u"stages"_s, statusesJson(record.stages)},
-                           {u"rules"_s, statusesJson(record.rules)},
-                           {u"warningCounts"_s, warningCounts},
-                           {u"partialCredit"_s, settings.givesPartialCredit},
-                           {u"strict"_s, settings.isStrict},
-                           {u"atRisk"_s, record.isRiskUndecided ? QJsonValue() : QJsonValue(record.isAtRisk)},
-                           {u"superseded"_s, isSupersededHandIn(submission)},
-                           {u"checker"_s, record.checkerRevision},
-                           {u"note"_s, record.note},
-                           {u"sections"_s, sections},
-                           {u"mainFile"_s, record.mainFile},
-                           {u"failureLines"_s, lines},
-                           {u"command"_s, settings.command},
-                           {u"build"_s, settings.build},
-                           {u"mainName"_s, settings.mainName},
-                           {u"time"_s, QDateTime::currentDateTimeUtc().toString(Qt::ISODateWithMs)}},
-                          submission);
+    QJsonObject json = jsonOf<GradeJson>(TestResult{record, settings, {}}).toObject();
+    json[u"status"] = gradeStatusId(record.testStatus);
+    json[u"atRisk"] = record.isRiskUndecided ? QJsonValue() : QJsonValue(record.isAtRisk);
+    json[u"superseded"] = isSupersededHandIn(submission);
+    json[u"time"] = QDateTime::currentDateTimeUtc().toString(Qt::ISODateWithMs);
+    return writeGradeFile(stemOf(submission) + kResultSuffix, json, submission);
 }
 
 Result<> GradeStore::changeReview(const Submission &submission, const ReviewChange &change) const
 {
-    constexpr int kStaleLockMs = 2'000, kLockWaitMs = 5'000; // A lock that a running process holds is never stale.
-    const QString stem = stemOf(submission), path = stem + kEditSuffix;
+    constexpr int kStaleLockMs = 2'000, kLockWaitMs = 5'000;     // A lock that a running process holds is never stale.
+    const Submission &owner = storedAs(submission, kEditSuffix); // A second file would hide later changes from the alias.
+    const QString stem = stemOf(owner), path = stem + kEditSuffix;
     if (const auto created = createDurableFolder(QFileInfo(path).path()); !created)
         return created.error();
     QLockFile lock(path + u".lock"_s);
@@ -312,11 +301,10 @@ Result<> GradeStore::changeReview(const Submission &submission, const ReviewChan
     }
     for (const TeacherEdit &conflict : merged.conflicts) { // First, so that a crash cannot lose one.
         const QString name = stem + kConflictInfix + digestOf({QJsonDocument(editJson(conflict)).toJson()}) + u".json"_s;
-        if (const auto written = QFileInfo::exists(name) ? Done{} : writeGradeFile(name, editJson(conflict), submission);
-            !written)
+        if (const auto written = QFileInfo::exists(name) ? Done{} : writeGradeFile(name, editJson(conflict), owner); !written)
             return written.error();
     }
-    if (const auto written = writeGradeFile(path, editJson(merged.edit), submission); !written)
+    if (const auto written = writeGradeFile(path, editJson(merged.edit), owner); !written)
         return written.error();
     for (const QString &name : conflictFilesOf(stem)) {
         if (const auto other = readEdit(name, *m_assignment); other && !merged.conflicts.contains(*other)) {

@@ -50,6 +50,10 @@ private:
     QString folderByIdOf(const Submission &submission) const;
     /// The path of the submission's files, without the part that gives their kind.
     QString stemOf(const Submission &submission) const;
+    /// The submission or the first of its aliases that has a file with this suffix; otherwise the submission.
+    const Submission &storedAs(const Submission &submission, QLatin1StringView suffix) const;
+    /// The latest edit of any version of the student's submission.
+    TeacherEdit latestEdit(const Submission &submission) const;
 
     const Assignment *m_assignment;
     QString m_folder;

@@ -6,8 +6,8 @@
 #include <QList>
 #include <QStringList>
 
-#include <memory>
 #include <optional>
+#include <vector>
 
 namespace retrylab {
 
@@ -48,8 +48,9 @@ struct Submission
     QString platformName = {};
     /// Canvas's "team_2_48_90_a.py" is from user 2 of the group "team", or from user 48 of "team_2". This is the second reading.
     QString otherCanvasId = {};
-    /// How version 1.1 read these files, if that differs. Its grade and review are stored for that submission.
-    std::shared_ptr<const Submission> former = {};
+    qsizetype position = 0; ///< The lowest ClassFile::position of its files.
+    /// The same submission under other names, such as in another encoding. Its grade may be stored under one of them.
+    std::vector<Submission> aliases = {};
 };
 
 } // namespace retrylab

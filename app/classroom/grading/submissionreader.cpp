@@ -20,6 +20,7 @@
 #include <QSet>
 
 #include <algorithm>
+#include <limits>
 #include <tuple>
 #include <utility>
 
@@ -125,9 +126,11 @@ DownloadEntries entriesOf(const ClassDownload &download)
             foldersWithFiles << parts.first(size).join(u'/');
         entries.append({file, parts, file.path.startsWith(u'/') || file.path.split(u'/').contains(u".."_s), false, claim});
     }
+    qsizetype position = 0; // Negative, to differ from those of the files.
     for (const QString &folder : download.folders) {
+        const ClassFile file{folder, {}, {}, submittersOf({folder + u'/'}, {}).constFirst(), {}, --position};
         if (const QStringList parts = regularPartsOf(folder); !foldersWithFiles.contains(parts.join(u'/')))
-            entries.append({{folder, {}, {}, submittersOf({folder + u'/'}, {}).constFirst()}, parts, false, true});
+            entries.append({file, parts, false, true});
     }
     removeFeedback(entries);
     entries.removeIf([](const DownloadEntry &entry) { return entry.parts.isEmpty() || isToolFile(entry.parts); });
@@ -227,9 +230,11 @@ struct StudentUploads
     LearningPlatform platform = LearningPlatform::None;
     QString platformName;
     QSet<QString> otherCanvasIds; ///< Of each file.
+    qsizetype position = std::numeric_limits<qsizetype>::max();
 
     void add(const QString &time, DownloadEntry entry, const QStringList &ownParts)
     {
+        position = std::min(position, entry.file.position);
         Upload &upload = uploads[time];
         upload.time = time;
         upload.isBundle |= isDatedUpload(time) || ownParts.size() > 1;
@@ -249,7 +254,8 @@ Submission submissionOf(const StudentUploads &student)
                           .moodleFolder = student.moodleFolder,
                           .platform = student.platform,
                           .platformName = student.platformName,
-                          .otherCanvasId = student.otherCanvasIds.size() == 1 ? *student.otherCanvasIds.cbegin() : QString()};
+                          .otherCanvasId = student.otherCanvasIds.size() == 1 ? *student.otherCanvasIds.cbegin() : QString(),
+                          .position = student.position};
     int attempt = 0;
     bool followsBundle = false;
     for (Upload upload : student.uploads) {
@@ -376,7 +382,7 @@ void linkFormerSubmission(Submission &submission, const QList<Submission> &forme
     for (const Submission &former : formerSubmissions) {
         if (main != submission.files.end() && former.platform == LearningPlatform::None &&
             std::ranges::count(former.files, main->data, &SubmittedFile::data) > 0)
-            submission.former = std::make_shared<const Submission>(former);
+            submission.aliases.push_back(former);
     }
 }
 
@@ -391,12 +397,11 @@ QList<Submission> submissionsOf(const DownloadEntries &entries, const QString &d
     return submissions;
 }
 
-} // namespace
-
-Result<ClassSubmissions> readSubmissions(const QString &path, const std::stop_token &stop, const Assignment &assignment)
+Result<ClassSubmissions> readSubmissionsAs(NameEncoding encoding, const QString &path, const std::stop_token &stop,
+                                           const Assignment &assignment)
 {
     auto download = readClassFiles(
-        path, [&assignment](const QByteArray &content) { return submittedContent(content, assignment); }, stop);
+        path, [&assignment](const QByteArray &content) { return submittedContent(content, assignment); }, stop, encoding);
     if (!download)
         return download.error();
     download->files.removeIf([&assignment](const ClassFile &file) {
@@ -413,9 +418,42 @@ Result<ClassSubmissions> readSubmissions(const QString &path, const std::stop_to
             file.submitter = owner;
         }
     }
-    ClassSubmissions found{submissionsOf(entriesOf(*download), name, assignment)};
-    if (download->isIncomplete)
-        found.damage = Error{ErrorCode::BadArgument, u"%1: %2"_s.arg(QDir::toNativeSeparators(path), incompleteZipText()), {}};
+    return ClassSubmissions{submissionsOf(entriesOf(*download), name, assignment), download->undecodedNames};
+}
+
+/// A few Korean names are also valid UTF-8: 홍창 is "ȫâ". Up to 1.3, they were read as Korean.
+void addKoreanAlias(Submission &submission)
+{
+    Submission alias = submission;
+    alias.student = decodePath(submission.student.toUtf8(), NameEncoding::Cp949);
+    alias.platformName = decodePath(submission.platformName.toUtf8(), NameEncoding::Cp949);
+    if (alias.student != submission.student)
+        submission.aliases.push_back(alias);
+}
+
+void addAliases(QList<Submission> &submissions, const QList<Submission> &aliases)
+{
+    for (Submission &submission : submissions) {
+        if (const auto alias = std::ranges::find(aliases, submission.position, &Submission::position); alias != aliases.end())
+            submission.aliases.push_back(*alias);
+    }
+}
+
+} // namespace
+
+Result<ClassSubmissions> readSubmissions(const QString &path, const std::stop_token &stop, const Assignment &assignment,
+                                         NameEncoding encoding)
+{
+    auto found = readSubmissionsAs(encoding, path, stop, assignment);
+    if (!found)
+        return found;
+    std::ranges::for_each(found->submissions, addKoreanAlias);
+    for (const NameEncoding other : kNameEncodings) {
+        if (other == encoding || found->undecodedNames.samples.isEmpty())
+            continue;
+        if (const auto aliases = readSubmissionsAs(other, path, stop, assignment))
+            addAliases(found->submissions, aliases->submissions);
+    }
     return found;
 }
 

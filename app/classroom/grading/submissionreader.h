@@ -1,18 +1,18 @@
 #pragma once
 
 #include "classroom/grading/submission.h"
+#include "classroom/results/nameencoding.h"
 #include "handlers/checks/assignment.h"
 #include "support/base/error.h"
 
-#include <optional>
 #include <stop_token>
 
 namespace retrylab {
 
 struct ClassSubmissions
 {
-    QList<Submission> submissions;    ///< One per student, even without a program. Sorted by name; the names are unique.
-    std::optional<Error> damage = {}; ///< Set if the download is a damaged zip file, so that students may be missing.
+    QList<Submission> submissions; ///< One per student, even without a program. Sorted by name; the names are unique.
+    UndecodedNames undecodedNames = {};
 };
 
 /// Reads a folder, a zip file or one student's file into memory, and groups the files by student. Runs nothing and writes
@@ -22,6 +22,7 @@ struct ClassSubmissions
 /// student, after removing any folder that wraps the whole class. A course hand-in with code for the assignment counts as
 /// a Python file. Feedback folders and copies of the supplied services.py are left out.
 Result<ClassSubmissions> readSubmissions(const QString &path, const std::stop_token &stop = {},
-                                         const Assignment &assignment = handlerAssignment());
+                                         const Assignment &assignment = handlerAssignment(),
+                                         NameEncoding encoding = NameEncoding::Cp437);
 
 } // namespace retrylab

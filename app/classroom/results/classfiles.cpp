@@ -1,8 +1,7 @@
 #include "classroom/results/classfiles.h"
 
-#include "classroom/results/filenames.h"
+#include "classroom/results/systemfiles.h"
 #include "classroom/results/ziparchive.h"
-#include "classroom/results/ziplayout.h"
 #include "course/progress/handinfile.h"
 #include "support/base/sorting.h"
 #include "support/files/textfile.h"
@@ -17,7 +16,6 @@
 #include <cerrno>
 #include <filesystem>
 #include <fstream>
-#include <sstream>
 
 #include <zlib.h>
 
@@ -91,6 +89,14 @@ QByteArray classFileName(const fs::path &path)
 }
 #endif
 
+/// Shorter than `size` at the end of the stream, or if reading fails.
+QByteArray nextBytesOf(std::istream &stream, qsizetype size)
+{
+    QByteArray bytes(size, Qt::Uninitialized);
+    bytes.truncate(stream.read(bytes.data(), size).gcount());
+    return bytes;
+}
+
 /// Leaves out the CRC-32 of a file that is too large to read.
 QByteArray checksumOf(quint64 size, quint32 crc)
 {
@@ -106,13 +112,13 @@ QByteArray checksumOfFile(const fs::path &path)
     std::ifstream stream(path, std::ios::binary);
     if (!stream)
         return {};
-    const qint64 size = streamSize(stream);
+    const quint64 size = fs::file_size(path, error);
     uLong crc = 0;
-    for (qint64 offset = 0; offset < size && size <= kInnerZipSizeLimit; offset += kClassMegabyte) {
-        const QByteArray part = bytesAt(stream, offset, std::min<qint64>(kClassMegabyte, size - offset));
+    while (stream && size <= quint64(kInnerZipSizeLimit)) {
+        const QByteArray part = nextBytesOf(stream, kClassMegabyte);
         crc = crc32(crc, reinterpret_cast<const Bytef *>(part.constData()), uInt(part.size()));
     }
-    return checksumOf(quint64(size), quint32(crc));
+    return checksumOf(size, quint32(crc));
 }
 
 /// A platform puts its own prefix before the name of an uploaded system file. Such a file still gets its note if the student
@@ -133,7 +139,10 @@ void removeUploadedSystemFiles(QList<ClassFile> &files)
 class ClassFileReader
 {
 public:
-    ClassFileReader(ClassFileFilter filter, std::stop_token stop) : m_filter(std::move(filter)), m_stop(std::move(stop)) {}
+    ClassFileReader(ClassFileFilter filter, std::stop_token stop, NameEncoding encoding)
+        : m_filter(std::move(filter)), m_stop(std::move(stop)), m_encoding(encoding)
+    {
+    }
 
     Result<ClassDownload> read(const QString &download)
     {
@@ -156,7 +165,7 @@ public:
             m_files[i].submitter = submitters[i];
         m_files.removeIf([](const ClassFile &file) { return !file.problem.isEmpty() && isReceipt(file.path); });
         removeUploadedSystemFiles(m_files);
-        return ClassDownload{m_files, m_isIncomplete, m_folders};
+        return ClassDownload{m_files, m_folders, m_undecodedNames};
     }
 
 private:
@@ -172,7 +181,7 @@ private:
 
     void addSkipped(const QString &name, const Error &reason, const QByteArray &checksum = {})
     {
-        m_files.append({name, {}, reason.text(), {}, checksum});
+        m_files.append({name, {}, reason.text(), {}, checksum, m_files.size()});
     }
 
     void readOrSkipFile(const fs::path &path, const QString &name)
@@ -181,12 +190,22 @@ private:
             addSkipped(name, done.error(), checksumOfFile(path));
     }
 
+    /// Extracting a zip file can leave its names as they were, in a folder that has a UTF-8 name.
+    QString decodedName(const fs::path &path)
+    {
+        const QByteArray name = classFileName(path);
+        if (name.isValidUtf8())
+            return QString::fromUtf8(name);
+        m_undecodedNames.add(name, false);
+        return decodePath(name, m_encoding);
+    }
+
     Result<> readFolder(const fs::path &top)
     {
         struct Item
         {
             fs::path path;
-            QByteArray name;
+            QString name;
             std::error_code error = {}; ///< Of a folder that cannot be listed.
         };
         QList<Item> folders{{top, {}}}, files;
@@ -195,11 +214,10 @@ private:
             const Item folder = folders.value(i);
             std::error_code error, ignored;
             for (fs::directory_iterator it(folder.path, error), end; !error && it != end; it.increment(error)) {
-                const QByteArray name = classFileName(it->path());
-                const bool isEntered = it->is_directory(ignored) && !it->is_symlink(ignored) &&
-                                       !isHiddenName(QString::fromLatin1(name));
-                if (!isSystemFile(QString::fromLatin1(name)))
-                    (isEntered ? folders : files).append({it->path(), i == 0 ? name : QByteArray(folder.name + '/' + name)});
+                const QString name = QString::fromLatin1(classFileName(it->path()));
+                const bool isEntered = it->is_directory(ignored) && !it->is_symlink(ignored) && !isHiddenName(name);
+                if (!isSystemFile(name))
+                    (isEntered ? folders : files).append({it->path(), joined(folder.name, decodedName(it->path()))});
                 if (files.size() > kClassFileLimit || ++entries > kClassEntryLimit)
                     return tooManyClassFiles();
             }
@@ -208,21 +226,17 @@ private:
             if (error)
                 files.append({folder.path, folder.name, error});
         }
-        QList<QByteArray> folderNames;
         for (const Item &folder : folders.sliced(1))
-            folderNames << folder.name;
-        m_folders += decodeFileNames(folderNames, FileNameOrigin::Folder);
+            m_folders << folder.name;
         m_left.files -= files.size();
         stableSort(files, [](const Item &a, const Item &b) { return a.path < b.path; });
-        QList<QByteArray> encoded;
-        for (const Item &file : std::as_const(files))
-            encoded << file.name;
-        const QStringList names = decodeFileNames(encoded, FileNameOrigin::Folder);
-        for (qsizetype i = 0; i < files.size() && !shouldStop(); ++i) {
-            if (files[i].error)
-                addSkipped(names[i], unreadableClassFile(files[i].error));
+        for (const Item &file : std::as_const(files)) {
+            if (shouldStop())
+                break;
+            if (file.error)
+                addSkipped(file.name, unreadableClassFile(file.error));
             else
-                readOrSkipFile(files[i].path, names[i]);
+                readOrSkipFile(file.path, file.name);
         }
         return Done();
     }
@@ -240,38 +254,40 @@ private:
         std::ifstream stream(path, std::ios::binary);
         if (!stream)
             return unreadableClassFile();
-        if (ZipArchive::isZip(stream, path.extension() == ".zip" || path.extension() == ".ZIP"))
-            return readZip(stream, name, 1);
-        const qint64 size = streamSize(stream);
-        if (size > kHandInSizeLimit)
+        const QByteArray start = nextBytesOf(stream, kZipSignatureSize);
+        if (startsWithZipSignature(start))
+            return readZip(ZipArchive(path), name, 1);
+        const quint64 size = fs::file_size(path, error);
+        if (size > quint64(kHandInSizeLimit))
             return oversizedClassFile();
-        const QByteArray bytes = bytesAt(stream, 0, size);
+        const QByteArray bytes = start + nextBytesOf(stream, qsizetype(size));
         return stream.bad() ? unreadableClassFile() : addFile(bytes, name);
     }
 
-    Result<> readZip(std::istream &stream, const QString &name, int depth)
+    Result<> readZip(const ZipArchive &zip, const QString &name, int depth)
     {
         if (depth > kZipDepthLimit)
             return classFileError(
                 LessonText::tr("Zip files are nested more than %1 deep. Extract this one first.").arg(kZipDepthLimit));
-        ZipArchive zip(stream, kClassEntryLimit);
-        QList<ZipArchive::Entry> entries = zip.entries();
+        if (!zip.isOpen())
+            return classFileError(LessonText::tr("The zip file is empty, incomplete or corrupt. Get a new copy."));
+        if (zip.entryCount() > kClassEntryLimit)
+            return depth > 1 ? oversizedInnerZip() : tooManyClassFiles();
+        QList<ZipArchive::Entry> entries = zip.entries(m_encoding);
         const auto isFolder = [](const ZipArchive::Entry &entry) { return entry.size == 0 && entry.name.endsWith(u'/'); };
         for (const ZipArchive::Entry &entry : std::as_const(entries)) {
-            if (name.isEmpty() && isFolder(entry) && !isSystemFile(entry.name))
+            if (isSystemFile(entry.name))
+                continue;
+            m_undecodedNames.add(entry.undecodedName, !name.isEmpty());
+            if (name.isEmpty() && isFolder(entry))
                 m_folders << entry.name.chopped(1);
         }
         entries.removeIf(isFolder);
-        if (zip.exceedsEntryLimit())
-            return depth > 1 ? oversizedInnerZip() : tooManyClassFiles();
-        if (entries.isEmpty()) {
-            return classFileError(zip.isIncomplete()
-                                      ? LessonText::tr("The zip file is empty, incomplete or corrupt. Get a new copy.")
-                                      : LessonText::tr("The zip file contains no files."));
-        }
+        if (entries.isEmpty())
+            return classFileError(LessonText::tr("The zip file contains no files."));
         entries.removeIf([](const ZipArchive::Entry &entry) { return isSystemFile(entry.name); });
         if (const auto admitted = admit(entries, depth); !admitted)
-            return zip.isIncomplete() ? classFileError(admitted.error().text() + u' ' + incompleteZipText()) : admitted.error();
+            return admitted.error();
         for (const ZipArchive::Entry &entry : std::as_const(entries)) {
             if (shouldStop())
                 break;
@@ -279,11 +295,7 @@ private:
             if (const auto done = readMember(zip, entry, member, depth); !done)
                 addSkipped(member, done.error(), checksumOf(entry.size, entry.crc));
         }
-        if (name.isEmpty()) // The download itself.
-            m_isIncomplete = zip.isIncomplete();
-        else if (zip.isIncomplete())
-            return classFileError(incompleteZipText());
-        else if (entries.isEmpty())
+        if (entries.isEmpty() && !name.isEmpty())
             return classFileError(LessonText::tr("The zip file contains only system files."));
         return Done();
     }
@@ -332,29 +344,25 @@ private:
     }
 
     /// Only a zip file may exceed the size limit of a hand-in, and admit() has not counted it.
-    Result<> admitLargeMember(ZipArchive &zip, const ZipArchive::Entry &entry, int depth)
+    Result<> admitLargeMember(const ZipArchive &zip, const ZipArchive::Entry &entry, int depth)
     {
-        const auto start = zip.read(entry, 4);
-        const bool mayBeZip = isZipName(entry.name) || (start && startsWithZipSignature(*start));
+        const auto start = zip.read(entry, kZipSignatureSize);
+        const bool mayBeZip = start ? startsWithZipSignature(*start) : isZipName(entry.name);
         if (!mayBeZip || costOf(entry) > kInnerZipSizeLimit)
             return start ? oversizedClassFile() : classFileError(oversizedClassFile().text() + u' ' + start.error().text());
         return start ? reserve({0, costOf(entry)}, depth) : start.error();
     }
 
-    Result<> readMember(ZipArchive &zip, const ZipArchive::Entry &entry, const QString &name, int depth)
+    Result<> readMember(const ZipArchive &zip, const ZipArchive::Entry &entry, const QString &name, int depth)
     {
         if (costOf(entry) > kHandInSizeLimit) {
             if (const auto admitted = admitLargeMember(zip, entry, depth); !admitted)
                 return admitted.error();
         }
-        auto bytes = zip.read(entry, kInnerZipSizeLimit);
+        const auto bytes = zip.read(entry, kInnerZipSizeLimit);
         if (!bytes)
             return bytes.error();
-        std::istringstream stream(bytes->toStdString());
-        if (!ZipArchive::isZip(stream, name.endsWith(u".zip", Qt::CaseInsensitive)))
-            return bytes->size() > kHandInSizeLimit ? oversizedClassFile() : addFile(*bytes, name);
-        bytes->clear();
-        return readZip(stream, name, depth + 1);
+        return startsWithZipSignature(*bytes) ? readZip(ZipArchive(*bytes), name, depth + 1) : addFile(*bytes, name);
     }
 
     Result<> addFile(const QByteArray &bytes, const QString &name)
@@ -367,14 +375,15 @@ private:
         if (!data)
             return data.error();
         m_dataSize += data->size();
-        m_files.append({name, *data, {}});
+        m_files.append({name, *data, {}, {}, {}, m_files.size()});
         return Done();
     }
 
     ClassFileFilter m_filter;
     std::stop_token m_stop;
+    NameEncoding m_encoding;
+    UndecodedNames m_undecodedNames;
     QHash<QString, QString> m_receipts;
-    bool m_isIncomplete = false;
     QList<ClassFile> m_files;
     QStringList m_folders;
     Allowance m_left{kClassFileLimit, kClassExtractionLimit};
@@ -390,19 +399,15 @@ bool isFolderOrZip(const QString &path)
     if (!info.isFile())
         return info.isDir();
     std::ifstream stream(nativeClassPath(path), std::ios::binary);
-    return ZipArchive::isZip(stream, path.endsWith(u".zip", Qt::CaseInsensitive));
+    return startsWithZipSignature(nextBytesOf(stream, kZipSignatureSize));
 }
 
-QString incompleteZipText()
-{
-    return LessonText::tr("The zip file is incomplete or corrupt, so files may be missing. Get a new copy.");
-}
-
-Result<ClassDownload> readClassFiles(const QString &path, const ClassFileFilter &filter, const std::stop_token &stop)
+Result<ClassDownload> readClassFiles(const QString &path, const ClassFileFilter &filter, const std::stop_token &stop,
+                                     NameEncoding encoding)
 {
     if (const QFileInfo info(path); !info.isReadable())
         return Error{info.exists() ? ErrorCode::FileNotReadable : ErrorCode::FileMissing, path, {}};
-    auto files = ClassFileReader(filter, stop).read(path);
+    auto files = ClassFileReader(filter, stop, encoding).read(path);
     if (!files)
         return classFileError(QStringLiteral("%1: %2").arg(QDir::toNativeSeparators(path), files.error().text()));
     return files;

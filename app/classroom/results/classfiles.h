@@ -1,5 +1,6 @@
 #pragma once
 
+#include "classroom/results/nameencoding.h"
 #include "classroom/results/submitter.h"
 #include "support/base/error.h"
 
@@ -20,13 +21,14 @@ struct ClassFile
     QString problem; ///< Why the file was skipped; empty if it has data.
     Submitter submitter = {};
     QByteArray checksum = {}; ///< Of a skipped file, to show when it is replaced. It is the same inside and outside a zip file.
+    qsizetype position = 0;   ///< Identifies the file in its download, whatever the encoding of its name.
 };
 
 struct ClassDownload
 {
-    QList<ClassFile> files;    ///< Sorted by path.
-    bool isIncomplete = false; ///< The download is a damaged zip file, and these are the files before the damage.
-    QStringList folders = {};  ///< Includes empty ones. Leaves out those in nested zip files.
+    QList<ClassFile> files;   ///< Sorted by path.
+    QStringList folders = {}; ///< Includes empty ones. Leaves out those in nested zip files.
+    UndecodedNames undecodedNames = {};
 };
 
 /// Returns the part of a file's content that is to be kept, or the reason why the file is skipped.
@@ -38,9 +40,7 @@ bool isFolderOrZip(const QString &path);
 /// The files in a folder or zip file and in the folders and zip files inside it, or else the file itself. Waits for the disk.
 /// Leaves out system files, and receipts that the filter rejects.
 /// Fails if the download as a whole exceeds a limit. A single file that does is returned with its problem.
-Result<ClassDownload> readClassFiles(const QString &path, const ClassFileFilter &filter, const std::stop_token &stop);
-
-/// What to tell the user about an incomplete zip file.
-QString incompleteZipText();
+Result<ClassDownload> readClassFiles(const QString &path, const ClassFileFilter &filter, const std::stop_token &stop,
+                                     NameEncoding encoding = NameEncoding::Cp437);
 
 } // namespace retrylab

@@ -65,7 +65,8 @@ Classroom Classroom::withoutNames() const
     return anonymous;
 }
 
-Result<Classroom> readClassroom(const QString &path, const QList<Lesson> &lessons, const std::stop_token &stop)
+Result<Classroom> readClassroom(const QString &path, const QList<Lesson> &lessons, const std::stop_token &stop,
+                                NameEncoding encoding)
 {
     if (QFileInfo(path).isReadable() && !isFolderOrZip(path)) {
         return Error{ErrorCode::BadArgument,
@@ -73,15 +74,12 @@ Result<Classroom> readClassroom(const QString &path, const QList<Lesson> &lesson
                          .arg(QDir::toNativeSeparators(path)),
                      {}};
     }
-    const auto download = readClassFiles(path, handInData, stop);
+    const auto download = readClassFiles(path, handInData, stop, encoding);
     if (!download)
         return download.error();
     Classroom classroom;
-    if (download->isIncomplete) {
-        classroom.damage = Error{
-            ErrorCode::BadArgument, QStringLiteral("%1: %2").arg(QDir::toNativeSeparators(path), incompleteZipText()), {}};
-    }
-    for (const auto &[file, data, problem, submitter, checksum] : download->files) {
+    classroom.undecodedNames = download->undecodedNames;
+    for (const auto &[file, data, problem, submitter, checksum, position] : download->files) {
         if (stop.stop_requested())
             break;
         ++classroom.files;

@@ -1,9 +1,9 @@
 #pragma once
 
+#include "classroom/results/nameencoding.h"
 #include "classroom/results/submitter.h"
 #include "course/progress/handin.h"
 
-#include <optional>
 #include <stop_token>
 
 namespace retrylab {
@@ -28,8 +28,7 @@ struct Classroom
 
     int files = 0;   ///< All files examined, except system files and receipts.
     int skipped = 0; ///< Files that could not be read as hand-ins. Each has a note.
-    /// Set if the download is a damaged zip file, so that learners may be missing.
-    std::optional<Error> damage = {};
+    UndecodedNames undecodedNames = {};
 
     /// Anonymises the class: numbers the learners and removes the file names and notes, which could identify them.
     Classroom withoutNames() const;
@@ -37,7 +36,8 @@ struct Classroom
 
 /// Reads the hand-ins in a folder or zip file. Waits for the disk.
 /// Except for system files and receipts, every file ends up as a learner or in a note.
-Result<Classroom> readClassroom(const QString &path, const QList<Lesson> &lessons, const std::stop_token &stop = {});
+Result<Classroom> readClassroom(const QString &path, const QList<Lesson> &lessons, const std::stop_token &stop = {},
+                                NameEncoding encoding = NameEncoding::Cp437);
 
 /// The IDs of a question and its lesson, which may not be on this computer.
 struct ClassQuestion

@@ -1,13 +1,13 @@
 #pragma once
 
+#include "classroom/results/nameencoding.h"
 #include "support/base/error.h"
 
 #include <QByteArray>
 #include <QList>
 #include <QString>
 
-#include <iosfwd>
-#include <memory>
+#include <filesystem>
 
 struct zip;
 
@@ -17,6 +17,9 @@ inline bool isZipName(QStringView name)
 {
     return name.endsWith(u".zip", Qt::CaseInsensitive);
 }
+
+inline constexpr qsizetype kZipSignatureSize = 4;
+bool startsWithZipSignature(const QByteArray &bytes);
 
 /// Reads members of a zip file into memory, using libzip. Nothing is extracted to disk.
 /// Errors give only the reason; the caller names the file.
@@ -31,36 +34,26 @@ public:
         QString problem; ///< Why the entry cannot be read, as far as the directory shows.
         quint64 index = 0;
         quint32 crc = 0;
+        QByteArray undecodedName = {}; ///< Empty if the name is UTF-8.
     };
 
-    /// Judges by content. Also true for a damaged zip file, and for one behind other data, such as a self-extracting program.
-    static bool isZip(std::istream &stream, bool hasZipExtension);
-
-    /// The stream must be seekable and outlive the archive.
-    ZipArchive(std::istream &stream, quint16 entryLimit);
+    explicit ZipArchive(const std::filesystem::path &path);
+    explicit ZipArchive(QByteArray bytes);
     ~ZipArchive();
     Q_DISABLE_COPY_MOVE(ZipArchive)
 
-    /// If so, the entries are not listed.
-    bool exceedsEntryLimit() const { return m_exceedsEntryLimit; }
-    /// Whether entries may be missing, as after an interrupted download. Those before the damage are listed.
-    bool isIncomplete() const { return m_isIncomplete; }
-    /// Includes folders. Empty if the zip file is empty or unreadable.
-    const QList<Entry> &entries() const { return m_entries; }
+    /// False if the zip file is incomplete or corrupt.
+    bool isOpen() const { return m_zip != nullptr; }
+    qint64 entryCount() const;
+    /// Includes folders. If libzip finds a name that is not UTF-8, `encoding` applies to all that are not declared as UTF-8.
+    QList<Entry> entries(NameEncoding encoding) const;
     /// The first `limit` bytes of an entry. The checksum is verified if that is all of it.
-    Result<QByteArray> read(const Entry &entry, qsizetype limit);
+    Result<QByteArray> read(const Entry &entry, qsizetype limit) const;
 
 private:
-    struct Source;
-
-    bool open();
-    void listEntries();
-
-    std::unique_ptr<Source> m_source;
+    QByteArray m_bytes;
+    quint64 m_size = 0;
     zip *m_zip = nullptr;
-    QList<Entry> m_entries;
-    bool m_exceedsEntryLimit = false;
-    bool m_isIncomplete = false;
 };
 
 } // namespace retrylab

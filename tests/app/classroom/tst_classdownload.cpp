@@ -66,7 +66,7 @@ class TestClassDownload : public QObject
     }
     Classroom read(const QString &path) const
     {
-        const auto classroom = readClassroom(path, m_lessons);
+        const auto classroom = readClassroom(path, m_lessons, {}, NameEncoding::Cp949);
         if (!classroom)
             QTest::qFail(qPrintable(classroom.error().text()), __FILE__, __LINE__);
         return classroom ? *classroom : Classroom();
@@ -257,14 +257,14 @@ private Q_SLOTS:
         QCOMPARE(notes(readZipped(members)).keys(), (QStringList{ada + "_essay.txt", ben + "_~$a.docx"}));
     }
 
-    void incompleteDownloadIsListedButFails()
+    void incompleteDownloadIsRefused()
     {
         const QByteArray zip = zipOf({{"a", page("Ada", 1)}, {"b", page("Ben", 2)}});
         const QString path = write("a.zip", zip.first(zip.indexOf("PK\1\2") - 10));
         const Ended ended = retrylabRun({"lessons", "collect", path, "--what", "learners", "--format", "csv"});
         QCOMPARE(ended.code, 3);
-        QVERIFY(ended.out.contains("\nAda,") && !ended.out.contains("Ben"));
-        QVERIFY2(ended.err.contains("b: Skipped") && ended.err.contains("files may be missing"), qPrintable(ended.err));
+        QVERIFY(ended.out.isEmpty());
+        QVERIFY2(ended.err.contains("incomplete or corrupt"), qPrintable(ended.err));
     }
 
     void repeatedPathInAZip()

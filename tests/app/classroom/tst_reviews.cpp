@@ -120,7 +120,7 @@ private Q_SLOTS:
     {
         QVERIFY(store().changeReview(m_ada, {{}, {2.5, "a"}}));
         const QString file = QDirIterator(m_folder->path(), QDir::Files, QDirIterator::Subdirectories).next();
-        const QByteArray newer = bytesOfFile(file).replace("\"version\": 2", "\"version\": 4");
+        const QByteArray newer = bytesOfFile(file).replace("\"version\": 3", "\"version\": 4");
         writeClassFolder(QFileInfo(file).path(), {{QFileInfo(file).fileName().toUtf8(), newer}});
         QVERIFY(store().readReview(m_ada).damage && store().readReview(m_ada).edit.isEmpty());
         QCOMPARE(gradedRecord().status(), Grade::Status::Review);

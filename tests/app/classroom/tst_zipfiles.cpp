@@ -22,15 +22,16 @@ class TestZipFiles : public QObject
 
     QTemporaryDir m_folder;
 
-    static Result<ClassDownload> list(const QString &path)
+    static Result<ClassDownload> list(const QString &path, NameEncoding encoding)
     {
-        return readClassFiles(path, [](const QByteArray &content) { return content; }, {});
+        return readClassFiles(
+            path, [](const QByteArray &content) { return content; }, {}, encoding);
     }
-    Result<ClassDownload> listZip(const QByteArray &bytes) const
+    Result<ClassDownload> listZip(const QByteArray &bytes, NameEncoding encoding = NameEncoding::Cp437) const
     {
         const QString path = m_folder.filePath("download");
         std::ofstream(path.toStdString()).write(bytes.constData(), bytes.size());
-        return list(path);
+        return list(path, encoding);
     }
     /// A problem is shown in place of the content.
     static Contents contentsOf(const Result<ClassDownload> &download)
@@ -40,19 +41,20 @@ class TestZipFiles : public QObject
         Contents contents;
         for (const ClassFile &file : download->files)
             contents.insert(file.path, file.problem.isEmpty() ? file.data : file.problem.toUtf8());
-        if (download->isIncomplete)
-            contents.insert("incomplete", {});
         return contents;
     }
-    Contents read(const QByteArray &zip) const { return contentsOf(listZip(zip)); }
-    Contents readExtracted(const ZipMembers &members) const
+    Contents read(const QByteArray &zip, NameEncoding encoding = NameEncoding::Cp437) const
+    {
+        return contentsOf(listZip(zip, encoding));
+    }
+    Contents readExtracted(const ZipMembers &members, NameEncoding encoding = NameEncoding::Cp437) const
     {
         const std::filesystem::path top = m_folder.filePath("extracted").toStdString();
         for (const auto &[name, content] : members) {
             std::filesystem::create_directories((top / name.toStdString()).parent_path());
             std::ofstream(top / name.toStdString()) << content.toStdString();
         }
-        Contents contents = contentsOf(list(QString::fromStdString(top)));
+        Contents contents = contentsOf(list(QString::fromStdString(top), encoding));
         std::filesystem::remove_all(top);
         return contents;
     }
@@ -95,66 +97,30 @@ private Q_SLOTS:
         QList<int> everyCombination;
         for (int fields = 0; fields <= ZipStyle::AllZip64Fields; ++fields)
             everyCombination << fields;
-        const QByteArray text(5000, 'a'), stub = "MZ PK\3\4 PK\5\6" + noise(100);
+        const QByteArray text(5000, 'a');
         const Contents expected{{"d/a", text}, {"d/empty", ""}, {"z/b", "b"}};
-        for (ZipStyle style : stylesWith(everyCombination)) {
-            for (const QByteArray &prefix : {QByteArray(), stub}) {
-                style.comment = prefix.isEmpty() ? QByteArray() : QByteArray("PK\5\6" + QByteArray(30, '\0'));
-                const QByteArray inner = prefix + zipOf({{"b", "b"}}, style);
-                QCOMPARE(read(prefix + zipOf({{"d/", ""}, {"d\\a", text}, {"d/empty", ""}, {"z", inner}}, style)), expected);
-            }
-        }
+        for (const ZipStyle &style : stylesWith(everyCombination))
+            QCOMPARE(read(zipOf({{"d/", ""}, {"d\\a", text}, {"d/empty", ""}, {"z", zipOf({{"b", "b"}}, style)}}, style)),
+                     expected);
     }
 
     void ignoresDataAfterTheDirectory()
     {
         const Contents expected{{"a", "x"}};
         QCOMPARE(read(zipOf(named({"a"}), {.zip64 = ZipStyle::EndRecord, .comment = QByteArray(0xffff, 'c')})), expected);
-        QCOMPARE(read(zipOf(named({"a"}), {.comment = "cut short"}).chopped(3)), expected);
         QCOMPARE(read(zipOf(named({"a"})) + QByteArray(10'000, '\0')), expected);
-        QVERIFY(read(zipOf(named({"a"})) + zipOf(named({"b"}))).contains("incomplete"));
     }
 
-    void readsAZipWithDataOnBothSides()
+    void truncatedZipIsRefused()
     {
-        const auto readNamed = [this](const QByteArray &bytes) {
-            const QString path = m_folder.filePath("download.zip");
-            std::ofstream(path.toStdString()).write(bytes.constData(), bytes.size());
-            return contentsOf(list(path));
-        };
-        const Contents expected{{"a", "x"}, {"z/b", "x"}};
         for (const ZipStyle &style : stylesWith({0, ZipStyle::AllZip64Fields})) {
-            const QByteArray zip = "<p>Warning</p>" + zipOf({{"a", "x"}, {"z", zipOf(named({"b"}), style)}}, style) + "</html>";
-            QCOMPARE(readNamed(zip), expected);
-            QVERIFY(!readNamed(zip.chopped(40)).contains("b")); // The inner file must not pass for the whole.
-        }
-    }
-
-    void readsZip64WithoutItsEndRecord()
-    {
-        QByteArray zip = zipOf(named({"a"}), {.zip64 = ZipStyle::Size | ZipStyle::LocalSizes, .descriptor = Descriptor::Signed});
-        qToLittleEndian(~0U, zip.data() + zip.size() - 6); // The directory's offset, as "zip -fz -" writes it.
-        QCOMPARE(read(zip), (Contents{{"a", "x"}}));
-    }
-
-    void truncatedZipKeepsItsCompleteFiles()
-    {
-        const QByteArray first = noise(9000), last = noise(300);
-        for (const ZipStyle &style : stylesWith({0, ZipStyle::AllZip64Fields})) {
-            const QByteArray zip = zipOf({{"a", first}, {"b", ""}, {"c", zipOf(named({"d"}))}, {"e", last}}, style);
-            const qsizetype directory = zip.indexOf("PK\1\2", zip.lastIndexOf("PK\3\4"));
-            Contents expected{{"a", first}, {"b", ""}, {"c/d", "x"}, {"e", last}, {"incomplete", {}}};
-            QCOMPARE(read(zip.first(directory + 10)), expected);
-            QCOMPARE(read(zip.chopped(1)), expected);
-            const Contents cut = read(zip.first(directory - 100));
-            QVERIFY(cut["e"].contains("incomplete"));
-            expected["e"] = cut["e"];
-            QCOMPARE(cut, expected);
+            const QByteArray zip = zipOf({{"a", "x"}, {"c", zipOf(named({"d"}))}, {"e", "x"}}, style);
+            for (qsizetype size = 4; size < zip.size(); size += 7) // The inner zip file must not pass for the whole.
+                QVERIFY2(read(zip.first(size))["error"].contains("incomplete"), QByteArray::number(size));
         }
         const Contents nested = read(zipOf({{"a", zipOf(named({"b"})).chopped(30)}, {"c", "x"}}));
-        QCOMPARE(nested.keys(), (QStringList{"a", "a/b", "c"}));
-        QVERIFY(nested["a"].contains("may be missing"));
-        QVERIFY(read("PK\3\4")["error"].contains("incomplete"));
+        QCOMPARE(nested.keys(), (QStringList{"a", "c"}));
+        QVERIFY(nested["a"].contains("incomplete"));
     }
 
     void unreadableEntryCostsNoOther_data()
@@ -198,51 +164,63 @@ private Q_SLOTS:
         const QByteArray folders = zipOf(ZipMembers(30'001, {"b/", ""}));
         QVERIFY(read(folders)["error"].replace(",", "").contains("30000"));
         QVERIFY(read(zipOf({{"a", folders}}))["a"].replace(",", "").contains("1000 files"));
-        const QByteArray damaged = read(zipOf({{"a", zipOf(ZipMembers(1001, {"b", ""})).chopped(1)}}))["a"].replace(",", "");
-        QVERIFY2(damaged.contains("1000 files") && damaged.contains("incomplete"), damaged);
     }
 
     void decodesNames_data()
     {
         QTest::addColumn<QList<QByteArray>>("stored");
         QTest::addColumn<QStringList>("expected");
+        QTest::addColumn<NameEncoding>("encoding");
         QTest::addColumn<bool>("alsoExtracted");
-        const auto row = [](const char *title, const QList<QByteArray> &stored, QStringList expected, bool alsoExtracted = true) {
+        const auto row = [](const char *title, NameEncoding encoding, const QList<QByteArray> &stored, QStringList expected,
+                            bool alsoExtracted = true) {
             expected.sort();
-            QTest::newRow(title) << stored << expected << alsoExtracted;
+            QTest::newRow(title) << stored << expected << encoding << alsoExtracted;
         };
-        const QByteArray kim = "\xb1\xe8", ttom = "\x8c\x63", hongChang = "\xc8\xab\xc3\xa2", cheonHo = "\xc3\xb5\xc8\xa3";
-        row("UTF-8", {"김똠/a", "José", "Иван", "李明"}, {"김똠/a", "José", "Иван", "李明"});
-        row("UTF-8 that is valid CP949", {"José", "Conceição", "à"}, {"José", "Conceição", "à"});
-        row("CP949", {kim + ttom + "/a", hongChang + "/a", cheonHo, ttom + "A"}, {"김똠/a", "홍창/a", "천호", "똠A"});
-        row("CP949, extended syllables only", {ttom + ".html"}, {"똠.html"});
-        row("CP949 that is valid UTF-8", {hongChang + "/a", cheonHo + "/a"}, {"홍창/a", "천호/a"}, false);
-        row("CP949 next to letters", {kim, "lab" + hongChang}, {"김", "lab홍창"}, false);
-        row("CP437", {"Jos\x82", "Garc\xa1\x61", "Wei\xe1"}, {"José", "García", "Weiß"});
-        row("CP437 that is valid CP949", {"M\x81ller", "\x99zil/a"}, {"Müller", "Özil/a"});
-        row("Latin-1", {"Jos\xe9", "M\xfcller"}, {"José", "Müller"});
-        row("mixed", {kim + ttom, "학생", "José", "Ren\x82"}, {"김똠", "학생", "José", "René"});
-        row("decomposed", {QString("학생/é").normalized(QString::NormalizationForm_D).toUtf8()}, {"학생/é"}, false);
+        using enum NameEncoding;
+        const QByteArray kim = "\xb1\xe8", ttom = "\x8c\x63", hongChang = "\xc8\xab\xc3\xa2";
+        row("UTF-8", Cp437, {"김똠/a", "José", "Иван", "李明"}, {"김똠/a", "José", "Иван", "李明"});
+        row("UTF-8 that is valid CP949", Cp949, {"José", "Conceição", "à"}, {"José", "Conceição", "à"});
+        row("CP949", Cp949, {kim + ttom + "/a", ttom + "A"}, {"김똠/a", "똠A"});
+        row("CP949, partly valid UTF-8", Cp949, {kim, "lab" + hongChang}, {"김", "lab홍창"}, false);
+        row("CP437", Cp437, {"Jos\x82", "M\x81ller", "Wei\xe1"}, {"José", "Müller", "Weiß"});
+        row("Latin-1", Latin1, {"Jos\xe9", "M\xfcller"}, {"José", "Müller"});
+        row("in a UTF-8 folder", Cp949, {"학생들/" + kim}, {"학생들/김"});
+        row("invalid names stay distinct", Cp949, {"Ren\x82/a", "Ren\x8a/a"}, {"Ren%82/a", "Ren%8A/a"});
+        row("decomposed", Cp437, {QString("학생/é").normalized(QString::NormalizationForm_D).toUtf8()}, {"학생/é"}, false);
     }
     void decodesNames()
     {
         QFETCH(QList<QByteArray>, stored);
         QFETCH(QStringList, expected);
+        QFETCH(NameEncoding, encoding);
         QFETCH(bool, alsoExtracted);
-        QCOMPARE(read(zipOf(named(stored))).keys(), expected);
+        QCOMPARE(read(zipOf(named(stored)), encoding).keys(), expected);
         if (alsoExtracted)
-            QCOMPARE(readExtracted(named(stored)).keys(), expected);
+            QCOMPARE(readExtracted(named(stored), encoding).keys(), expected);
+    }
+
+    void onlyTheDownloadsOwnNamesNeedAnEncoding()
+    {
+        const auto needEncoding = [this](const ZipMembers &members) {
+            return listZip(zipOf(members))->undecodedNames.needEncoding;
+        };
+        QVERIFY(needEncoding(named({"a", "\xb1\xe8"})));
+        QVERIFY(!needEncoding(named({"a", "김", "José"})));
+        QVERIFY(!needEncoding(named({"a\x1b"})));
+        QVERIFY(!needEncoding({{"a.zip", zipOf(named({"\xb1\xe8"}))}}));
     }
 
     void declaredEncodingComesFirst()
     {
         QCOMPARE(read(zipOf(named({"ȫâ"}), {.declaresUtf8 = true})).keys(), QStringList{"ȫâ"});
         const ZipStyle style{.unicodePaths = {{"??", "ȫâ"}, {"\x88\xa2\xa0\xad", "Иван"}}};
-        QCOMPARE(read(zipOf(named({"??", "\x88\xa2\xa0\xad", "\xb1\xe8"}), style)).keys(), (QStringList{"ȫâ", "Иван", "김"}));
+        QCOMPARE(read(zipOf(named({"??", "\x88\xa2\xa0\xad", "\xb1\xe8"}), style), NameEncoding::Cp949).keys(),
+                 (QStringList{"ȫâ", "Иван", "김"}));
         // The field is out of date if a program that does not know it has renamed the file.
         QCOMPARE(read(zipOf(named({"old"}), {.unicodePaths = {{"old", "x"}}}).replace("old", "new")).keys(), QStringList{"new"});
         // libzip rejects the directory if the flag is wrong.
-        QCOMPARE(read(zipOf(named({"a", "\xb1\xe8"}), {.declaresUtf8 = true})), (Contents{{"a", "x"}, {"김", "x"}}));
+        QVERIFY(read(zipOf(named({"a", "\xb1\xe8"}), {.declaresUtf8 = true}))["error"].contains("corrupt"));
     }
 
     void leavesOutSystemFiles()

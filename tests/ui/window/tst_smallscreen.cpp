@@ -1,5 +1,6 @@
 #include "pages/classroom/classwindow.h"
 #include "pages/classroom/gradetable.h"
+#include "pages/classroom/nameencodingdialog.h"
 #include "pages/classroom/savebeforeclosing.h"
 #include "pages/classroom/savequeue.h"
 #include "pages/coding/editor/versiondialog.h"
@@ -274,6 +275,9 @@ private Q_SLOTS:
         inspectDialogs([&] { click("fillGradebook"); }, {choosing(m_folder->filePath("sheet.csv")), chooseColumn,
                                                          choosing(m_folder->filePath("filled.csv")), &QDialog::reject});
         inspectDialogs([&] { click("fillGradebook"); }, {choosing(m_folder->filePath("class/ben_8_2_hw.py")), &QDialog::reject});
+
+        const UndecodedNames names{QList<QByteArray>(3, QByteArray("\xb1\xe8").repeated(50))};
+        inspectDialogs([&] { (new NameEncodingDialog(names, &window))->open(); });
 
         SaveQueue saves;
         saves.add("grades", [this] { return Result<>(Error{ErrorCode::BadArgument, file(), {}}); });

@@ -6,6 +6,7 @@
 #include "pages/classroom/classlists.h"
 #include "pages/classroom/classprograms.h"
 #include "pages/classroom/classtexts.h"
+#include "pages/classroom/nameencodingdialog.h"
 #include "pages/classroom/savebeforeclosing.h"
 #include "session/backgroundtask.h"
 #include "support/base/errorhistory.h"
@@ -39,7 +40,8 @@ bool isAboutProgram(const Classroom::Note &note)
 }
 
 /// Has no rows unless the download has a program, either inside a hand-in or as a file. Such a file has a note.
-ClassGrades programsIn(const QString &folder, const Result<Classroom> &classroom, const std::stop_token &stop)
+ClassGrades programsIn(const QString &folder, const Result<Classroom> &classroom, NameEncoding encoding,
+                       const std::stop_token &stop)
 {
     if (!classroom)
         return {};
@@ -48,28 +50,28 @@ ClassGrades programsIn(const QString &folder, const Result<Classroom> &classroom
             return one.handIn.progress.handlers.contains(assignment->id);
         };
         if (std::ranges::any_of(classroom->learners, hasCode))
-            return readClassGrades(folder, *assignment, stop);
+            return readClassGrades(folder, *assignment, encoding, stop);
     }
     const auto mayBeProgram = [](const Classroom::Note &note) {
         return isAboutProgram(note) || QFileInfo(note.file).suffix().isEmpty();
     };
     if (std::ranges::none_of(classroom->notes, mayBeProgram))
         return {};
-    const ClassGrades grades = readClassGrades(folder, handlerAssignment(), stop);
+    const ClassGrades grades = readClassGrades(folder, handlerAssignment(), encoding, stop);
     const QList<Submission> submissions = grades.submissions();
     if (std::ranges::none_of(submissions, hasSourceFile))
         return {};
     const Assignment &likely = likelyAssignmentOf(submissions);
-    return &likely == grades.assignment ? grades : readClassGrades(folder, likely, stop);
+    return &likely == grades.assignment ? grades : readClassGrades(folder, likely, encoding, stop);
 }
 
 } // namespace
 
 ClassWindow::ClassWindow(const QString &folder, const QString &ownLessons, QWidget *parent)
     : QDialog(parent), m_folder(folder), m_ownLessons(ownLessons), m_summary(new QLabel), m_question(new QLabel),
-      m_hide(new QCheckBox), m_tables(new QPushButton), m_tabs(new QTabWidget), m_questions(new ClassQuestionList),
-      m_given(new ClassAnswerList), m_learners(new QuietView<QTreeWidget>), m_written(new ClassWrittenView),
-      m_notes(new ClassTextList)
+      m_hide(new QCheckBox), m_chooseEncoding(new QPushButton), m_tables(new QPushButton), m_tabs(new QTabWidget),
+      m_questions(new ClassQuestionList), m_given(new ClassAnswerList), m_learners(new QuietView<QTreeWidget>),
+      m_written(new ClassWrittenView), m_notes(new ClassTextList)
 {
     setAttribute(Qt::WA_DeleteOnClose);
     setObjectName(QStringLiteral("classWindow"));
@@ -82,6 +84,8 @@ ClassWindow::ClassWindow(const QString &folder, const QString &ownLessons, QWidg
     m_hide->setObjectName(QStringLiteral("hideNames"));
     m_tables->setObjectName(QStringLiteral("classTables"));
     m_tables->setAutoDefault(false);
+    m_chooseEncoding->setObjectName(QStringLiteral("chooseNameEncoding"));
+    m_chooseEncoding->setAutoDefault(false);
     for (QLabel *label : {m_summary, m_question}) {
         label->setTextFormat(Qt::PlainText);
         label->setWordWrap(true);
@@ -95,6 +99,7 @@ ClassWindow::ClassWindow(const QString &folder, const QString &ownLessons, QWidg
     auto *head = new QHBoxLayout;
     head->addWidget(m_summary, 1);
     head->addWidget(m_hide);
+    head->addWidget(m_chooseEncoding);
     head->addWidget(m_tables);
     auto *right = new QWidget;
     auto *column = new QVBoxLayout(right);
@@ -115,6 +120,7 @@ ClassWindow::ClassWindow(const QString &folder, const QString &ownLessons, QWidg
     layout->addWidget(m_tabs, 1);
     connect(m_questions, &QListWidget::currentRowChanged, this, &ClassWindow::showQuestion);
     connect(m_hide, &QCheckBox::toggled, this, &ClassWindow::fill);
+    connect(m_chooseEncoding, &QPushButton::clicked, this, &ClassWindow::askForEncoding);
     connect(m_tables, &QPushButton::clicked, this, [this] {
         Q_EMIT tablesWanted({{m_tabs->tabText(QuestionsTab), questionsSheet(m_shown, m_lessons)},
                              {m_tabs->tabText(LearnersTab), learnersSheet(m_shown, m_lessons)},
@@ -132,20 +138,25 @@ ClassWindow::~ClassWindow()
 
 void ClassWindow::read()
 {
-    const auto load = [folder = m_folder, own = m_ownLessons, stop = m_stop.get_token()] {
+    const auto load = [folder = m_folder, own = m_ownLessons, encoding = encoding(), stop = m_stop.get_token()] {
         QList<Lesson> lessons = own.isEmpty() ? QList<Lesson>() : readLessons(own).lessons;
         lessons += readLessons(builtInLessons()).lessons;
-        const auto classroom = readClassroom(folder, lessons, stop);
-        return std::tuple(lessons, classroom, programsIn(folder, classroom, stop));
+        const auto classroom = readClassroom(folder, lessons, stop, encoding);
+        return std::tuple(lessons, classroom, programsIn(folder, classroom, encoding, stop));
     };
     BackgroundTask::run(*this, load, [this](const auto &loaded) {
         const auto &[lessons, classroom, grades] = loaded;
+        m_undecodedNames = classroom ? classroom->undecodedNames : UndecodedNames();
+        if (awaitsEncoding()) {
+            retranslate();
+            return askForEncoding();
+        }
         const bool wasRead = std::exchange(m_isRead, true);
         m_lessons = lessons;
         m_read = classroom ? *classroom : Classroom();
         m_error = classroom ? std::nullopt : std::optional(classroom.error());
         if (m_programs)
-            m_programs->session().reopen();
+            m_programs->session().reopen(encoding());
         else if (!grades.rows.isEmpty())
             addPrograms(grades);
         if (m_programs)
@@ -164,6 +175,18 @@ void ClassWindow::read()
     });
 }
 
+void ClassWindow::askForEncoding()
+{
+    delete findChild<NameEncodingDialog *>(); // Its question is replaced.
+    auto *dialog = new NameEncodingDialog(m_undecodedNames, this);
+    connect(dialog, &NameEncodingDialog::chosen, this, [this](NameEncoding chosen) {
+        m_encoding = chosen;
+        retranslate();
+        read();
+    });
+    dialog->open();
+}
+
 void ClassWindow::addPrograms(const ClassGrades &grades)
 {
     m_programs = new ClassProgramsView(m_folder, grades);
@@ -172,6 +195,8 @@ void ClassWindow::addPrograms(const ClassGrades &grades)
         Q_EMIT tablesWanted({{m_tabs->tabText(ProgramsTab), sheet}}, reload);
     });
     connect(&m_programs->session(), &GradingSession::reset, this, &ClassWindow::retranslate); // It counts the students.
+    connect(&m_programs->session(), &GradingSession::stateChanged, this,
+            [this] { m_chooseEncoding->setEnabled(m_programs->session().state() == GradingSession::State::Idle); });
 }
 
 void ClassWindow::hideProgramNotes()
@@ -303,6 +328,8 @@ void ClassWindow::keyPressEvent(QKeyEvent *event)
 
 QString ClassWindow::summary() const
 {
+    if (awaitsEncoding())
+        return tr("Choose the encoding of the file names to see the results.");
     if (!m_isRead)
         return tr("Loading…");
     if (m_error)
@@ -316,8 +343,6 @@ QString ClassWindow::summary() const
         text = tr("Submissions: %1 · with answers to lessons: %2").arg(students).arg(m_read.learners.size());
     if (m_read.skipped > 0)
         text += u'\n' + tr("Skipped files: %1").arg(m_read.skipped);
-    if (m_read.damage)
-        text += u'\n' + m_read.damage->text();
     return text;
 }
 
@@ -331,6 +356,8 @@ void ClassWindow::retranslate()
     m_hide->setShortcut(Qt::Key_F2); // setText() resets the shortcut.
     m_hide->setToolTip(tr("Replace names with numbers when showing results to the class (%1)")
                            .arg(m_hide->shortcut().toString(QKeySequence::NativeText)));
+    m_chooseEncoding->setText(tr("File name encoding…"));
+    m_chooseEncoding->setVisible(!m_undecodedNames.samples.isEmpty());
     m_tables->setText(tr("Tables…"));
     m_tables->setToolTip(tr("Copy or save these results as CSV, JSON, Markdown or LaTeX"));
     m_tabs->setTabText(QuestionsTab, tr("Questions"));

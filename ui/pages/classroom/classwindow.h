@@ -1,11 +1,13 @@
 #pragma once
 
 #include "classroom/results/classsheets.h"
+#include "classroom/results/nameencoding.h"
 #include "export/sheet/sheetreload.h"
 
 #include <QDialog>
 
 #include <functional>
+#include <optional>
 #include <stop_token>
 
 class QCheckBox;
@@ -59,6 +61,9 @@ private:
     enum Tab { QuestionsTab, LearnersTab, WrittenTab, NotesTab, ProgramsTab };
 
     void read();
+    NameEncoding encoding() const { return m_encoding.value_or(NameEncoding::Cp437); }
+    bool awaitsEncoding() const { return m_undecodedNames.needEncoding && !m_encoding; }
+    void askForEncoding();
     void addPrograms(const ClassGrades &grades);
     void hideProgramNotes();
     bool hasOnlyPrograms() const { return m_programs && m_read.learners.isEmpty(); }
@@ -74,10 +79,12 @@ private:
     QList<Lesson> m_lessons;
     QList<ClassAnswers> m_answers;
     std::optional<Error> m_error;
+    UndecodedNames m_undecodedNames;
+    std::optional<NameEncoding> m_encoding; ///< The teacher's choice.
     bool m_isRead = false;
     QLabel *m_summary, *m_question;
     QCheckBox *m_hide;
-    QPushButton *m_tables;
+    QPushButton *m_chooseEncoding, *m_tables;
     QTabWidget *m_tabs;
     ClassQuestionList *m_questions;
     ClassAnswerList *m_given;

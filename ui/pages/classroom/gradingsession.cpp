@@ -32,17 +32,18 @@ void GradingSession::setState(State state, const std::optional<Error> &problem)
 void GradingSession::open(const Assignment &assignment)
 {
     setState(State::Reading);
-    m_task.restart([this, download = m_download, chosen = &assignment](const BackgroundTask::Context &context) {
-        context.post([this, grades = readClassGrades(download, *chosen, context.stopToken())] { setGrades(grades); });
+    m_task.restart([this, download = m_download, chosen = &assignment,
+                    encoding = m_grades.nameEncoding](const BackgroundTask::Context &context) {
+        context.post([this, grades = readClassGrades(download, *chosen, encoding, context.stopToken())] { setGrades(grades); });
     });
 }
 
-void GradingSession::reopen()
+void GradingSession::reopen(NameEncoding encoding)
 {
     if (m_state != State::Idle)
         return;
-    m_task.restart([this, download = m_download, chosen = m_grades.assignment](const BackgroundTask::Context &context) {
-        context.post([this, read = readClassGrades(download, *chosen, context.stopToken())] {
+    m_task.restart([this, download = m_download, chosen = m_grades.assignment, encoding](const BackgroundTask::Context &context) {
+        context.post([this, read = readClassGrades(download, *chosen, encoding, context.stopToken())] {
             if (read.problem)
                 return setState(State::Idle, read.problem);
             ClassGrades grades = read;
@@ -51,6 +52,7 @@ void GradingSession::reopen()
                 grades.records().size() > m_grades.records().size())
                 return setGrades(grades);
             m_grades.downloadTime = grades.downloadTime;
+            m_grades.nameEncoding = grades.nameEncoding;
             setState(State::Idle);
             reloadReviews();
         });

@@ -30,7 +30,7 @@ public:
     /// Reads the download again for another assignment.
     void open(const Assignment &assignment);
     /// Reads the download again, in case it has been replaced. Does nothing unless the session is idle.
-    void reopen();
+    void reopen(NameEncoding encoding);
     /// Reads the stored reviews, and calls `done` once grades() has them.
     void reloadReviews(const std::function<void()> &done = {});
     /// Runs the code of these rows. Other settings than before discard every result; see ClassGrades::rowsToGrade().

@@ -4,6 +4,8 @@
 #include "course/progress/score.h"
 #include "export/sheetdialog.h"
 #include "pages/classroom/classwindow.h"
+#include "pages/classroom/gradetable.h"
+#include "pages/classroom/nameencodingdialog.h"
 #include "pages/course/lessonreport.h"
 #include "pages/course/lessonsview.h"
 #include "support/files/atomicwrite.h"
@@ -176,20 +178,26 @@ private Q_SLOTS:
         QCOMPARE(m_window->session().file(), file());
     }
 
-    void incompleteDownloadShowsItsStudentsAndAWarning()
+    void asksForTheEncodingOfTheNames()
     {
-        handIn("Ada", "1,1", 1);
-        const QByteArray pdf = *readWhole(m_folder->filePath("class/Ada.pdf"), 1'000'000);
-        const QByteArray zip = zipOf({{"ada_1_8_a.pdf", pdf}, {".DS_Store", "x"}, {"ben_2_9_a.pdf", pdf}},
-                                     {.zip64 = ZipStyle::AllZip64Fields, .descriptor = ZipStyle::Descriptor::Signed});
-        QVERIFY(writeWhole(m_folder->filePath("download"), zip.chopped(30)));
+        QVERIFY(writeWhole(m_folder->filePath("download"), zipOf({{"\xb1\xe8_7_assignsubmission_file/a.py", "x"}})));
         open();
         ClassWindow *window = dropped("download");
         QVERIFY(window);
-        QTRY_COMPARE(window->findChild<QTreeWidget *>("classLearners")->topLevelItemCount(), 2);
-        QVERIFY(label("classSummary").contains("files may be missing"));
-        const QString notes = window->findChild<QPlainTextEdit *>("classFiles")->toPlainText();
-        QVERIFY2(notes.contains("Both files count") && !notes.contains(".DS_Store"), qPrintable(notes));
+        QTRY_VERIFY(window->findChild<NameEncodingDialog *>());
+        QStringList previews;
+        for (const QLabel *preview : window->findChild<NameEncodingDialog *>()->findChildren<QLabel *>())
+            previews << preview->text();
+        QCOMPARE(previews.sliced(1), (QStringList{"김", "▒Φ", "±è"}));
+        window->findChild<NameEncodingDialog *>()->reject();
+        QVERIFY(label("classSummary").startsWith("Choose the encoding") && !window->findChild<GradeTable *>());
+
+        for (const auto &[encoding, name] : {std::pair("latin1", "±è"), std::pair("cp949", "김")}) {
+            window->findChild<QPushButton *>("chooseNameEncoding")->click();
+            window->findChild<QPushButton *>(encoding)->click();
+            QTRY_VERIFY(window->findChild<GradeTable *>());
+            QTRY_COMPARE(window->findChild<GradeTable *>()->topLevelItem(0)->text(0), QString(name));
+        }
     }
 
     void explanationsWrap()
