@@ -1,5 +1,6 @@
 #include "cli/commandtable.h"
 
+#include "classroom/results/nameencoding.h"
 #include "cli/handlers.h"
 #include "export/codegen/codelanguage.h"
 #include "export/runfile/runfile.h"
@@ -577,6 +578,15 @@ CommandSpec codeRow()
             .run = codeCommand};
 }
 
+Option nameEncodingOption()
+{
+    QStringList ids;
+    for (const NameEncoding encoding : kNameEncodings)
+        ids << nameEncodingId(encoding);
+    return choiceOption(u"name-encoding"_s, u"NAME"_s, CommandLineText::tr("The encoding of file names that are not UTF-8."),
+                        ids);
+}
+
 QList<CommandSpec> lessonsRows(const CommonOptions &common)
 {
     const Option folder = pathArgument(
@@ -585,6 +595,7 @@ QList<CommandSpec> lessonsRows(const CommonOptions &common)
     const OptionList collecting{choiceOption(u"what"_s, u"WHAT"_s, CommandLineText::tr("What the rows of the table are."),
                                              {u"questions"_s, u"learners"_s, u"answers"_s}, u"questions"_s),
                                 flagOption(u"hide-names"_s, CommandLineText::tr("Replace names with numbers.")),
+                                nameEncodingOption(),
                                 {u"lessons"_s, Type::Path, u"DIR"_s,
                                  CommandLineText::tr("Folder from which collect reads the text of your own lessons.")}};
     return {
@@ -668,6 +679,7 @@ CommandSpec gradeRow(const CommonOptions &common)
         {u"build"_s, Type::Text, u"CMD"_s,
          CommandLineText::tr("A command that compiles each submission first, such as “cc -o submit {} -lsqlite3”.")},
         {u"main"_s, Type::Text, u"NAME"_s, CommandLineText::tr("The name of the main file, if a student submitted several.")},
+        nameEncodingOption(),
         choiceOption(u"assignment"_s, u"NAME"_s,
                      CommandLineText::tr("The assignment. Default: the one that most programs are written for."),
                      assignmentIds()),

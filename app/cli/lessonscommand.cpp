@@ -48,7 +48,7 @@ QStringList searchTasks(const Lesson &lesson, WorkerPool &pool, QTextStream &out
     for (const Question &question : lesson.questions) {
         if (!question.isTask())
             continue;
-        if (question.kind == Question::Kind::Break && !question.task.isLegacy) {
+        if (question.kind == Question::Kind::Break) {
             problems += checkBreakTask(lesson, question, pool, out);
             continue;
         }

@@ -82,7 +82,7 @@ class TestStoredFormats : public QObject
         return ids;
     }
 
-    /// formats.md: "countedClock" is ignored when it is read.
+    /// Version 13 removed "countedClock".
     static QJsonObject withoutCountedClock(QJsonObject raw)
     {
         QJsonArray entries;
@@ -254,10 +254,10 @@ private Q_SLOTS:
         }
         const GradeStore store(handlerAssignment(), m_scratch->path());
         QVERIFY(store.changeReview(gradedSubmission(), {{}, {1, "Comment"}}) && store.writeResult(gradedSubmission(), {}, {}));
-        for (const auto &[name, version] : {std::pair("*-result.json", versions["Grades"]), std::pair("*-edit.json", 2)}) {
+        for (const char *name : {"*-result.json", "*-edit.json"}) {
             QDirIterator files(m_scratch->path(), {name}, QDir::Files, QDirIterator::Subdirectories);
             QVERIFY(files.hasNext());
-            QCOMPARE(released::readObject(files.next()).value("version").toInt(), version);
+            QCOMPARE(released::readObject(files.next()).value("version").toInt(), versions["Grades"]);
         }
     }
 
@@ -323,7 +323,7 @@ private Q_SLOTS:
         QCOMPARE(design->title(), raw["title"].toString());
         QCOMPARE(stepIdsOf(design->steps), raw["steps"].toVariant().toStringList());
         QCOMPARE(stepIdsOf(design->relay), raw["relay"].toVariant().toStringList());
-        VERIFY_NONE(released::differences(raw, QJsonDocument::fromJson(writeDesign(*design)).object()));
+        VERIFY_NONE(released::differences(raw, QJsonDocument::fromJson(writeDesign(*design)).object(), {{"version"}}));
     }
 
     void runFiles_data() { addRows("Run file"); }

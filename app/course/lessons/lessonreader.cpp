@@ -5,11 +5,11 @@
 #include "course/lessons/markdown.h"
 #include "course/lessons/runreader.h"
 #include "course/lessons/taskreader.h"
-#include "support/files/fileset.h"
+#include "support/files/atomicwrite.h"
 #include "support/files/textfile.h"
 #include "support/i18n/contexts.h"
 #include "support/i18n/language.h"
-#include "support/upgrades/puzzleupgrade.h"
+#include "support/upgrades/lessonupgrade.h"
 
 #include <QCryptographicHash>
 #include <QDir>
@@ -24,30 +24,7 @@ namespace retrylab {
 namespace {
 
 constexpr qint64 kMostBytes = 200'000;
-constexpr int kFormatWithPicture = 8;
 constexpr qsizetype kMostRuns = 16, kMostQuestions = 30, kMostClaims = 60, kMostOffered = 20, kMostLessons = 500, kMostMistakes = 20;
-
-/// What is run and asked, as it was written before lessons answered mistakes: to answer one more is no other version.
-QJsonObject askedIn(QJsonObject lesson)
-{
-    if (lesson[u"format"].toInt() < 3)
-        return lesson;
-    bool offers = false;
-    QJsonArray questions = lesson[u"questions"].toArray();
-    for (QJsonValueRef one : questions) {
-        QJsonObject question = one.toObject();
-        question.remove(u"mistakes");
-        offers = offers || question.contains(u"offer");
-        one = question;
-    }
-    const QJsonArray runs = lesson[u"runs"].toArray();
-    const bool hasSchedule = std::any_of(runs.begin(), runs.end(), [](const QJsonValue &run) { return run[u"schedule"].isString(); });
-    lesson[u"questions"] = questions;
-    lesson.remove(u"skill");
-    lesson.remove(u"picture");
-    lesson[u"format"] = offers || hasSchedule ? 2 : 1;
-    return lesson;
-}
 
 /// Why this fact cannot be asked of the lesson's runs; empty if it can.
 QString problemOf(const Lesson &lesson, const FactName &name)
@@ -243,27 +220,20 @@ Result<Lesson> lessonFromTexts(const QString &folder, const QByteArray &json, co
     if (!object)
         return object.error();
     JsonProblems problems(file);
-    JsonFields fields(upgradePuzzles(*object), {}, problems);
+    JsonFields fields(upgradeLesson(*object), {}, problems);
     Lesson lesson;
     lesson.folder = folder;
     lesson.id = QFileInfo(folder).fileName();
     lesson.sum = QString::fromLatin1(
-        QCryptographicHash::hash(QJsonDocument(askedIn(*object)).toJson(QJsonDocument::Compact), QCryptographicHash::Sha256).toHex().left(16));
+        QCryptographicHash::hash(QJsonDocument(lessonForChecksum(*object)).toJson(QJsonDocument::Compact), QCryptographicHash::Sha256).toHex().left(16));
     const qint64 format = fields.number(u"format", 1, 1'000'000, 0);
     if (format > kLessonFormat)
         return Error{ErrorCode::BadArgument, LessonText::tr("%1 requires a newer Retry Lab.").arg(file), {}};
     if (format == 0)
         fields.refuse(u"format", LessonText::tr("expected format version %1").arg(kLessonFormat));
     lesson.level = fields.number(u"level", {0, 3}, 0);
-    // The field no longer has an effect, but stored lessons have it.
-    static const QStringList skills = QStringLiteral("commit record race outside retention power").split(u' ');
-    if (const QString skill = fields.text(u"skill"); !skill.isEmpty() && !skills.contains(skill))
-        fields.refuse(u"skill", LessonText::tr("unknown value “%1”").arg(skill));
-    if (fields.has(u"picture")) {
+    if (fields.has(u"picture"))
         lesson.picture = readPicture(fields.value(u"picture"), QStringLiteral("picture"), problems);
-        if (format < kFormatWithPicture)
-            fields.refuse(u"picture", LessonText::tr("expected format version %1").arg(kFormatWithPicture));
-    }
     for (const auto &[value, place] : fields.list(u"runs", kMostRuns)) {
         const LessonRun run = readRun(value, place, problems);
         if (lesson.run(run.id))

@@ -6,9 +6,9 @@
 #include "support/i18n/contexts.h"
 
 #include <QByteArrayMatcher>
+#include <QStringConverter>
 
 #include <algorithm>
-#include <string_view>
 
 namespace retrylab {
 
@@ -35,20 +35,6 @@ QByteArray embeddedHandIn(const QByteArray &text)
     }
     const qsizetype brace = text.lastIndexOf('}', end - 1);
     return text.mid(begin, (brace > marker ? brace + 1 : end) - begin);
-}
-
-/// Looks for the marker in UTF-16 and UTF-32 of either byte order, so that unrelated binary files are never decoded.
-bool hasWideHandInMarker(const QByteArray &file)
-{
-    for (const int padding : {1, 3}) {
-        QByteArray wide;
-        for (const char c : QByteArray(kHandInMarker))
-            wide.append(padding, '\0').append(c);
-        if (std::string_view(file.constData(), std::size_t(file.size())).find(wide.mid(padding).toStdString()) !=
-            std::string_view::npos)
-            return true;
-    }
-    return false;
 }
 
 /// An archive can hold many uncompressed hand-ins. Reading it as one would hide all but the last.
@@ -89,7 +75,7 @@ Result<QByteArray> handInData(const QByteArray &file)
     } else if (!head.startsWith('<') && !head.startsWith('#') && head.contains("mime-version:") &&
                head.contains("quoted-printable")) {
         json = embeddedHandIn(fromQuotedPrintable(file));
-    } else if (json = embeddedHandIn(file); json.isEmpty() && hasWideHandInMarker(file)) {
+    } else if (json = embeddedHandIn(file); json.isEmpty() && QStringConverter::encodingForData(file)) {
         if (const auto text = textOf(file))
             json = embeddedHandIn(text->toUtf8());
     }

@@ -117,7 +117,7 @@ QList<Case> doubtfulOutcomes(const Case &cut, const Moment &end)
     const QList<CutOutcome> outcomes = cut.experiment.cutOutcome == 0 ? cutOutcomesOf(end) : QList<CutOutcome>();
     for (int index = 1; index < outcomes.size(); ++index) {
         const std::optional<Verdict> verdict = outcomes[index].result.verdict;
-        const Qualifier missing = outcomes[index].missingEvidence;
+        const Qualifier missing = outcomes[index].result.detail.qualifier;
         if (!verdict || !tookEffectOnce(*verdict) || missing == Qualifier::Unanswered || missing == Qualifier::Pending)
             cases.emplaceBack(cut).experiment.cutOutcome = index;
     }

@@ -206,7 +206,7 @@ private Q_SLOTS:
 
     void manualAndCasesAgree()
     {
-        const QStringList testedElsewhere{"Progress", "Settings", "Class download", "Nested zip"};
+        const QStringList testedElsewhere{"Progress", "Class download", "Nested zip"};
         const QString manual = QString::fromUtf8(stored::read(RETRYLAB_SOURCE_DIR "/resources/docs/formats.md"));
         QSet<QString> documented, tested;
         for (const QString &line : manual.section("| Input | Limit |\n|---|---|\n", 1).section("\n\n", 0, 0).split('\n')) {

@@ -169,7 +169,7 @@ private Q_SLOTS:
                 problems << command.name + " has no recorded options";
             const Option *format = command.findNamed("format");
             for (const auto &[name, kind] : {std::pair("csv", Format::Csv), std::pair("json", Format::Json)}) {
-                if (format && format->isListed() && format->choices.contains(name) && !covered.contains({command.name, kind}))
+                if (format && format->choices.contains(name) && !covered.contains({command.name, kind}))
                     problems << command.name + " has no recording of --format " + name;
             }
         }

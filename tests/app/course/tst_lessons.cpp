@@ -224,7 +224,6 @@ private Q_SLOTS:
         task("to mend by too much", R"("mend": "main", "moves": 4)", "lesson.json, questions[1].moves: expected an integer from 1 to 3");
         task("to mend by no step", R"("mend": "main", "offer": ["pray"])", "lesson.json, questions[1].offer: unknown step “pray”");
         task("a repair of too many moves", R"("mend": "main", "moves": 1, "solution": ["insert-job", "reply"])", "lesson.json, questions[1].solution: ");
-        json("no such skill", changed(kJson, "\"runs\"", "\"skill\": \"luck\", \"runs\""), "lesson.json, skill: unknown value “luck”");
         const auto prose = [](const char *name, const QString &text, const char *place) { QTest::newRow(name) << kJson << text << QString(place); };
         prose("empty", QString(), "en.md: the file is empty");
         prose("no title", QStringLiteral("\nText"), "en.md, line 2: a lesson must begin");
@@ -287,6 +286,13 @@ private Q_SLOTS:
                                    QString(kProse).replace("### hint", "### mistake 1,1\nNo.\n### hint"));
         QVERIFY2(mistaken, qPrintable(mistaken ? QString() : mistaken.error().text()));
         QCOMPARE(mistaken->sum, read(kJson)->sum);
+    }
+
+    void anObsoleteSkillIsDropped()
+    {
+        const auto lesson = read(QByteArray(kJson).replace("\"format\": 1", R"("format": 3, "skill": "race")"));
+        QVERIFY(lesson);
+        QCOMPARE(lesson->sum, read(kJson)->sum);
     }
 
     /// Each question that is graded knows the likeliest mistakes, and asks a little more; in both languages.

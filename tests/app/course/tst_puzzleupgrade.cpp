@@ -5,7 +5,7 @@
 #include "course/puzzles/puzzlecheck.h"
 #include "support/labtest.h"
 #include "support/limitedeventloop.h"
-#include "support/upgrades/puzzleupgrade.h"
+#include "support/upgrades/lessonupgrade.h"
 
 #include <QJsonDocument>
 
@@ -67,8 +67,8 @@ private Q_SLOTS:
             return QJsonDocument::fromJson(jsonWith(R"("design": "outbox", "clients": 1)", task, format)).object();
         };
         QVERIFY(!lesson(stored, 3).isEmpty());
-        QCOMPARE(upgradePuzzles(lesson(stored, 3)), lesson(upgraded, 3));
-        QCOMPARE(upgradePuzzles(lesson(stored, 4)), lesson(stored, 4));
+        QCOMPARE(upgradeLesson(lesson(stored, 3)), lesson(upgraded, 3));
+        QCOMPARE(upgradeLesson(lesson(stored, 4)), lesson(stored, 4));
     }
 
     void errorsKeepTheirPlace()

@@ -223,7 +223,7 @@ private Q_SLOTS:
         QCOMPARE(countOf(run, EventKind::RequestSent), 6);
         const QByteArray saved = writeRuns({{Recording{run.experiment(), "lab.sqlite", run.events()}}});
         const auto read = readRuns(saved, "blocked.retrylab");
-        QVERIFY(saved.startsWith("retrylab-runs 9\n") && read);
+        QVERIFY(read);
         QCOMPARE(read->constFirst().recording.experiment, kill.failure->experiment);
     }
 

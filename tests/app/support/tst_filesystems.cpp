@@ -5,7 +5,6 @@
 #include "support/disktrouble.h"
 #include "support/files/atomicwrite.h"
 #include "support/files/filelock.h"
-#include "support/files/fileset.h"
 #include "support/files/settingsfile.h"
 #include "support/labtest.h"
 #include "app/support/syncrecorder.h"

@@ -9,6 +9,7 @@
 #include "session/savedialog.h"
 #include "support/classfolder.h"
 #include "support/platformsheets.h"
+#include "support/platform/datafolder.h"
 #include "ui/pages/classroom/startgrading.h"
 #include "ui/window/clippedtext.h"
 #include "ui/window/pagestest.h"
@@ -235,8 +236,10 @@ private Q_SLOTS:
         QTRY_VERIFY(find<QComboBox>("lessonRuns")->count() > 0);
         inspectDialogs([this] { find<QAction>("run")->trigger(); }); // No question has been answered.
 
-        writeClassFolder(QFileInfo(QSettings().fileName()).path(),
-                         {{QFileInfo(QSettings().fileName()).fileName().toUtf8(), QByteArray(maxSettingsBytes + 1, 'x')}});
+        writeClassFolder(dataFolder(), {{"designs", "a file in the folder's place"}});
+        showDesigns();
+        find<QLineEdit>("designTitle")->setText("Mine");
+        QTest::keyClick(find<QLineEdit>("designTitle"), Qt::Key_Return);
         inspectDialogs([this] { m_window->close(); });
     }
 

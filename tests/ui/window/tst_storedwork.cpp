@@ -1,9 +1,12 @@
 #include "handlers/stages/sourcefile.h"
 #include "model/design/designfile.h"
 #include "pages/designs/designstore.h"
+#include "support/files/settingsfile.h"
+#include "support/platform/datafolder.h"
 #include "support/released/comparison.h"
 #include "support/released/releasedfiles.h"
 #include "support/storedfiles.h"
+#include "support/upgrades/settingsupgrade.h"
 #include "ui/window/windowtest.h"
 #include "window/recovery/unsavedwork.h"
 
@@ -50,6 +53,13 @@ private Q_SLOTS:
             expected = {{SourceFile::ofCourse().path, "print(\"NEW 1\")\n"},
                         {"/home/user/mine.py", "# 처리기\nprint(\"NEW 2\")\n"}};
         QCOMPARE(code, expected);
+
+        QVERIFY(QDir().mkpath(recoveryRoots().constFirst()));
+        released::writableCopy(path, recoveryRoots().constFirst() + "/left");
+        QVERIFY(copyOldDesigns());
+        const QList<Design> copied = DesignStore(designsFolder()).load().designs;
+        QCOMPARE(copied.size(), 1);
+        QCOMPARE(writeDesign(copied[0]), writeDesign(work.designs[0]));
     }
 
     void settings_data() { released::addStoredFileRows(m_files, "Settings"); }
@@ -60,12 +70,12 @@ private Q_SLOTS:
         QVERIFY(QDir().mkpath(folder + "/retrylab-test"));
         released::writableCopy(path, folder + "/retrylab-test/retrylab-test.ini");
         QSettings::setPath(QSettings::IniFormat, QSettings::UserScope, folder);
-        QVERIFY(repairSettings());
-        QVERIFY(!takeSettingsDamage());
+        QVERIFY(prepareSettings(areSettingsDamaged(), copyOldDesigns));
+        QCOMPARE(stored::read(QSettings().fileName()), stored::read(path));
         QCOMPARE(QSettings().value("learner").toString(), "김한");
         QCOMPARE(QSettings().value("language").toString(), "ko");
         QCOMPARE(QSettings().value("speed").toInt(), 2);
-        const QList<Design> designs = DesignStore().load();
+        const QList<Design> designs = DesignStore(designsFolder()).load().designs;
         QCOMPARE(designs.size(), 1);
         QCOMPARE(designs[0].title(), "queue: ack before COMMIT");
         QVERIFY(designs[0].vocabulary == Vocabulary::Queue);

@@ -5,13 +5,13 @@
 #include "export/sheet/sheet.h"
 #include "handlers/checks/programstage.h"
 #include "handlers/report/programtext.h"
-#include "handlers/stages/sourcetext.h"
 #include "model/design/request.h"
 #include "pages/classroom/classtexts.h"
 #include "pages/coding/chipbutton.h"
 #include "pages/coding/codingbanner.h"
 #include "pages/coding/editor/codeeditor.h"
 #include "pages/coding/resultpane.h"
+#include "support/files/textfile.h"
 #include "widgets/card.h"
 #include "widgets/elidedlabel.h"
 
@@ -153,8 +153,7 @@ void SubmissionView::setCanGrade(bool canGrade)
 
 void SubmissionView::showCode()
 {
-    const auto decoded = decodeSource(m_record.code);
-    const QString code = decoded ? printableText(*decoded) : QString();
+    const QString code = printableText(readableText(m_record.code));
     m_source->setVisible(!code.isEmpty());
     m_code->setPython(m_record.mainFile.contains(u".py", Qt::CaseInsensitive));
     m_code->setPlainText(code);

@@ -237,7 +237,6 @@ private Q_SLOTS:
         experiment.fault.setCutsPower(true);
         const Recording run = runLive(experiment);
         QCOMPARE(cutOutcomesOf(endOf(run)).constLast().result.detail.qualifier, Qualifier::Unanswered);
-        QVERIFY(writeRuns({{run, {}}}).startsWith("retrylab-runs 5\n"));
         compareCutOutcomes(experiment);
     }
 

@@ -1,4 +1,4 @@
-#include "support/upgrades/puzzleupgrade.h"
+#include "support/upgrades/lessonupgrade.h"
 
 #include <QJsonArray>
 #include <QJsonValue>
@@ -8,7 +8,7 @@ namespace retrylab {
 
 namespace {
 
-constexpr int kFirstFormatWithPlay = 4;
+constexpr int kFirstFormatWithMistakes = 3, kFirstFormatWithPlay = 4;
 
 /// A solution listed only the fields that differ from the task's run.
 QJsonObject solutionAsRun(QJsonObject solution, const QJsonValue &runId, const QJsonArray &runs)
@@ -43,8 +43,9 @@ QJsonObject upgradeBreakTask(QJsonObject task, const QJsonArray &runs)
 
 } // namespace
 
-QJsonObject upgradePuzzles(QJsonObject lesson)
+QJsonObject upgradeLesson(QJsonObject lesson)
 {
+    lesson.remove(u"skill");
     QJsonArray questions = lesson.value(u"questions").toArray();
     if (lesson.value(u"format").toInt() >= kFirstFormatWithPlay || questions.isEmpty())
         return lesson;
@@ -53,6 +54,27 @@ QJsonObject upgradePuzzles(QJsonObject lesson)
             question = upgradeBreakTask(task, lesson.value(u"runs").toArray());
     }
     lesson.insert(u"questions", questions);
+    return lesson;
+}
+
+QJsonObject lessonForChecksum(QJsonObject lesson)
+{
+    if (lesson.value(u"format").toInt() < kFirstFormatWithMistakes)
+        return lesson;
+    bool needsFormat2 = false;
+    QJsonArray questions = lesson.value(u"questions").toArray();
+    for (QJsonValueRef value : questions) {
+        QJsonObject question = value.toObject();
+        question.remove(u"mistakes");
+        needsFormat2 = needsFormat2 || question.contains(u"offer");
+        value = question;
+    }
+    for (const QJsonValue run : lesson.value(u"runs").toArray())
+        needsFormat2 = needsFormat2 || run[u"schedule"].isString();
+    lesson.remove(u"skill");
+    lesson.remove(u"picture");
+    lesson.insert(u"questions", questions);
+    lesson.insert(u"format", needsFormat2 ? 2 : 1);
     return lesson;
 }
 
