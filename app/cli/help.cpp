@@ -3,7 +3,6 @@
 #include "cli/handlers.h"
 #include "cli/textlayout.h"
 #include "model/design/designfile.h"
-#include "support/base/sorting.h"
 #include "support/files/atomicwrite.h"
 #include "support/i18n/contexts.h"
 
@@ -73,7 +72,7 @@ std::pair<QString, QString> definitionOf(const Option &option)
 Definitions optionsOf(const CommandSpec &command, Option::Listing listing)
 {
     QList<Option> options = command.options;
-    moveToFront(options, [](const Option &option) { return option.isPositional(); });
+    std::stable_partition(options.begin(), options.end(), [](const Option &option) { return option.isPositional(); });
     Definitions definitions;
     for (const Option &option : std::as_const(options)) {
         if (option.listing == listing)

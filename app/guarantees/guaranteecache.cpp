@@ -1,7 +1,5 @@
 #include "guarantees/guaranteecache.h"
 
-#include "support/base/sorting.h"
-
 #include <algorithm>
 
 namespace retrylab {
@@ -67,7 +65,7 @@ QList<GuaranteeCheck> GuaranteeCache::fill(GuaranteeTable &table) const
         }
     }
     for (QList<GuaranteeCheck> *checks : {&forCells, &forCures})
-        stableSortBy(*checks, &GuaranteeCheck::kind);
+        std::ranges::stable_sort(*checks, {}, &GuaranteeCheck::kind);
     return forCells + forCures;
 }
 

@@ -1,7 +1,5 @@
 #include "trace/tracewriter.h"
 
-#include "support/base/sorting.h"
-
 #include <algorithm>
 #include <tuple>
 #include <utility>
@@ -73,7 +71,7 @@ void TraceWriter::endAllBars()
 RunTrace TraceWriter::finish() const
 {
     RunTrace trace = m_trace;
-    stableSortBy(trace.lanes, laneOrder);
+    std::ranges::stable_sort(trace.lanes, {}, laneOrder);
     QList<int> moved;
     for (const TraceLane &lane : m_trace.lanes)
         moved << int(std::ranges::find(trace.lanes, laneOrder(lane), laneOrder) - trace.lanes.begin());

@@ -1,6 +1,5 @@
 #include "export/shownpart.h"
 
-#include "support/base/sorting.h"
 #include "views/durability/pagetilesview.h"
 #include "views/durability/settingsgrid.h"
 #include "pages/course/courselist.h"
@@ -16,6 +15,8 @@
 
 #include <QTableView>
 #include <QTreeView>
+
+#include <algorithm>
 
 namespace retrylab {
 
@@ -54,7 +55,7 @@ QList<QWidget *> shownPartsOf(const QWidget &window)
         return !widget->isVisible() || widget->size().isEmpty() || widget->window() != &window || !isCopyablePart(widget) ||
                partContaining(widget->parentWidget());
     });
-    stableSortBy(parts, [&window](const QWidget *part) {
+    std::ranges::stable_sort(parts, {}, [&window](const QWidget *part) {
         const QPoint corner = part->mapTo(&window, QPoint());
         return std::tuple(isWidgetOf<TablePanel>(part), corner.y(), corner.x());
     });

@@ -9,7 +9,6 @@
 #include "handlers/sandbox/toolchain.h"
 #include "handlers/tracing/pythonfinder.h"
 #include "storage/labfile/scratchfolder.h"
-#include "support/base/sorting.h"
 #include "support/files/writeerror.h"
 #include "support/platform/startfailure.h"
 
@@ -82,7 +81,7 @@ Result<ProgramCommand> commandInFolder(const QString &typed, const QString &fold
 /// Names can collide once they are safe, or on a file system that ignores case. The main file is written first, so it wins.
 Result<> writeSubmittedFiles(QList<SubmittedFile> files, const QString &mainFile, const QString &mainPath, const QString &folder)
 {
-    moveToFront(files, [&mainFile](const SubmittedFile &file) { return file.path == mainFile; });
+    std::stable_partition(files.begin(), files.end(), [&mainFile](const SubmittedFile &file) { return file.path == mainFile; });
     for (const SubmittedFile &submitted : std::as_const(files)) {
         QFile file(submitted.path == mainFile ? mainPath : folder + u'/' + safeRelativePath(runnablePath(submitted.path, false)));
         auto folders = createFolder(QFileInfo(file).absolutePath());

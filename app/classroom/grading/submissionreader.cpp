@@ -9,7 +9,6 @@
 #include "classroom/results/ziparchive.h"
 #include "handlers/assignments/assignments.h"
 #include "model/design/request.h"
-#include "support/base/sorting.h"
 #include "support/i18n/contexts.h"
 
 #include <QCryptographicHash>
@@ -366,7 +365,7 @@ QList<Submission> withUniqueNames(const QMap<QString, StudentUploads> &students)
             submissions.last().ambiguous = Submission::AmbiguousHandIn{student.handIn.file,
                                                                        student.handIn.saved == std::ranges::max(times)};
     }
-    stableSort(submissions, [](const Submission &a, const Submission &b) {
+    std::ranges::stable_sort(submissions, [](const Submission &a, const Submission &b) {
         return std::tuple(a.student.toCaseFolded(), a.student) < std::tuple(b.student.toCaseFolded(), b.student);
     });
     return submissions;

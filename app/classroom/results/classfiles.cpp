@@ -3,7 +3,6 @@
 #include "classroom/results/systemfiles.h"
 #include "classroom/results/ziparchive.h"
 #include "course/progress/handinfile.h"
-#include "support/base/sorting.h"
 #include "support/files/textfile.h"
 #include "support/i18n/contexts.h"
 
@@ -156,7 +155,7 @@ public:
             return classFileError(LessonText::tr("The answers exceed the limit of %1 MB in total. Collect fewer files at a time.")
                                       .arg(kClassDataLimit / kClassMegabyte));
         }
-        stableSort(m_files, [](const ClassFile &a, const ClassFile &b) { return a.path < b.path; });
+        std::ranges::stable_sort(m_files, [](const ClassFile &a, const ClassFile &b) { return a.path < b.path; });
         QStringList paths;
         for (const ClassFile &file : std::as_const(m_files))
             paths << file.path;
@@ -229,7 +228,7 @@ private:
         for (const Item &folder : folders.sliced(1))
             m_folders << folder.name;
         m_left.files -= files.size();
-        stableSort(files, [](const Item &a, const Item &b) { return a.path < b.path; });
+        std::ranges::stable_sort(files, [](const Item &a, const Item &b) { return a.path < b.path; });
         for (const Item &file : std::as_const(files)) {
             if (shouldStop())
                 break;

@@ -6,7 +6,6 @@
 #include "course/lessons/grading.h"
 #include "course/lessons/markdown.h"
 #include "course/progress/handinfile.h"
-#include "support/base/sorting.h"
 #include "support/i18n/contexts.h"
 #include "support/i18n/language.h"
 
@@ -53,7 +52,8 @@ Classroom Classroom::withoutNames() const
 {
     Classroom anonymous = *this;
     // Sort by hash, so that the order reveals neither the names nor who submitted first.
-    stableSort(anonymous.learners, [](const Learner &a, const Learner &b) { return qHash(a.file) < qHash(b.file); });
+    std::ranges::stable_sort(anonymous.learners,
+                             [](const Learner &a, const Learner &b) { return qHash(a.file) < qHash(b.file); });
     int number = 0;
     for (Learner &learner : anonymous.learners) {
         learner.name = LessonText::tr("learner %1").arg(++number);
@@ -167,7 +167,7 @@ QList<ClassAnswers> answersOf(const Classroom &classroom, const QList<Lesson> &l
                 all.found = it.key();
             }
         }
-        stableSort(all.given, [](const ClassAnswers::Given &a, const ClassAnswers::Given &b) {
+        std::ranges::stable_sort(all.given, [](const ClassAnswers::Given &a, const ClassAnswers::Given &b) {
             return a.learners != b.learners ? a.learners > b.learners : a.answer < b.answer;
         });
         ordered.append(all);

@@ -2,7 +2,6 @@
 
 #include "classroom/results/ziparchive.h"
 #include "course/lessons/tasks.h"
-#include "support/base/sorting.h"
 #include "support/i18n/contexts.h"
 
 #include <QCollator>
@@ -316,7 +315,7 @@ void identifyLearners(Classroom &classroom, const QList<Lesson> &lessons)
     QList<RosterEntry> entries;
     for (const Classroom::Learner &learner : std::as_const(classroom.learners))
         entries << rosterEntryOf(learner);
-    stableSort(entries, [](const RosterEntry &a, const RosterEntry &b) {
+    std::ranges::stable_sort(entries, [](const RosterEntry &a, const RosterEntry &b) {
         if (a.answers != b.answers)
             return a.answers > b.answers;
         if (a.learner.handIn.at != b.learner.handIn.at)
@@ -333,8 +332,9 @@ void identifyLearners(Classroom &classroom, const QList<Lesson> &lessons)
         classroom.learners << entry.learner;
     QCollator order;
     order.setNumericMode(true);
-    stableSort(classroom.learners,
-               [&order](const Classroom::Learner &a, const Classroom::Learner &b) { return order.compare(a.name, b.name) < 0; });
+    std::ranges::stable_sort(classroom.learners, [&order](const Classroom::Learner &a, const Classroom::Learner &b) {
+        return order.compare(a.name, b.name) < 0;
+    });
 }
 
 } // namespace retrylab

@@ -3,7 +3,6 @@
 #include "course/lessons/course.h"
 #include "course/progress/coursestatus.h"
 #include "course/progress/score.h"
-#include "support/base/sorting.h"
 #include "support/i18n/contexts.h"
 #include "support/i18n/language.h"
 
@@ -135,7 +134,7 @@ Sheet answersSheet(const Classroom &classroom, const QList<Lesson> &lessons)
     for (const Classroom::Learner &learner : classroom.learners) {
         const auto &all = learner.handIn.progress.lessons;
         QStringList order = all.keys();
-        stableSort(order, [&](const QString &a, const QString &b) {
+        std::ranges::stable_sort(order, [&](const QString &a, const QString &b) {
             return positions.value(a, lessons.size()) < positions.value(b, lessons.size());
         });
         for (const QString &id : std::as_const(order)) {

@@ -1,6 +1,5 @@
 #include "course/lessons/course.h"
 
-#include "support/base/sorting.h"
 #include "support/i18n/contexts.h"
 #include "support/i18n/language.h"
 
@@ -167,7 +166,7 @@ const Course &builtInCourse()
 QList<Lesson> inCourseOrder(QList<Lesson> lessons)
 {
     static const QStringList order = builtInCourse().order();
-    stableSort(lessons, [](const Lesson &a, const Lesson &b) { return order.indexOf(a.id) < order.indexOf(b.id); });
+    std::ranges::stable_sort(lessons, [](const Lesson &a, const Lesson &b) { return order.indexOf(a.id) < order.indexOf(b.id); });
     return lessons;
 }
 

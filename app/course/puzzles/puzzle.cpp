@@ -1,7 +1,6 @@
 #include "course/puzzles/puzzle.h"
 
 #include "course/lessons/tasks.h"
-#include "support/base/sorting.h"
 
 #include <algorithm>
 #include <functional>
@@ -90,7 +89,7 @@ QList<PuzzleOffer> Puzzle::offers(const PuzzleState &state, const QList<Choice> 
                 offer.decision.reset();
         }
     }
-    moveToFront(all, std::not_fn(isDecision));
+    std::stable_partition(all.begin(), all.end(), std::not_fn(isDecision));
 
     if (state.moves.isEmpty())
         all.append({{Kind::AddClient}, FaultKind::Clients});

@@ -1,7 +1,6 @@
 #include "handlers/checks/assignment.h"
 
 #include "handlers/checks/historyplanner.h"
-#include "support/base/sorting.h"
 
 #include <algorithm>
 
@@ -24,7 +23,8 @@ QList<ProgramCheck> Assignment::checksInRunOrder() const
     if (!all.isEmpty())
         return all;
     all = checks();
-    moveToFront(all, [](ProgramCheck check) { return check <= Replay || check == OtherPayload || check == Kill; });
+    std::stable_partition(all.begin(), all.end(),
+                          [](ProgramCheck check) { return check <= Replay || check == OtherPayload || check == Kill; });
     return all;
 }
 

@@ -3,7 +3,6 @@
 #include "handlers/files/disktrace.h"
 #include "handlers/tracing/tracerecorder.h"
 #include "storage/durability/exploration.h"
-#include "support/base/sorting.h"
 
 #include <algorithm>
 #include <tuple>
@@ -87,7 +86,7 @@ PowerCuts simulatePowerCuts(const ObservedRun &run, const QList<TraceEntry> &ent
         const QList<Counts> known = countsAfterKills(run, classes, afterReply ? answer.end : 0);
         QList<OutcomeClass> outcomes = exploreCuts(operations, afterReply).classes;
         // Report missing rows before corruption, because they are easier to understand.
-        stableSort(outcomes, [](const OutcomeClass &a, const OutcomeClass &b) {
+        std::ranges::stable_sort(outcomes, [](const OutcomeClass &a, const OutcomeClass &b) {
             const auto rank = [](const PowerCutOutcome &one) {
                 return std::tuple(one.kind == OutcomeKind::Corrupt, one.counts.jobs, one.counts.records);
             };

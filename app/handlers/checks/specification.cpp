@@ -1,7 +1,6 @@
 #include "handlers/checks/specification.h"
 
 #include "handlers/checks/textvariants.h"
-#include "support/base/sorting.h"
 
 #include <algorithm>
 #include <utility>
@@ -81,7 +80,8 @@ std::optional<Violation> Specification::applySubmits(QList<Exchange> exchanges, 
         const bool isRewritten = std::exchange(exchange->request, operation) != operation;
         exchange = isRewritten && isConflict(*exchange) ? exchanges.erase(exchange) : exchange + 1;
     }
-    stableSort(exchanges, [](const Exchange &a, const Exchange &b) { return linearisationRank(a) < linearisationRank(b); });
+    std::ranges::stable_sort(exchanges,
+                             [](const Exchange &a, const Exchange &b) { return linearisationRank(a) < linearisationRank(b); });
     for (const Exchange &exchange : std::as_const(exchanges)) {
         const Request &request = exchange.request;
         const std::optional<Reply> &reply = exchange.reply;

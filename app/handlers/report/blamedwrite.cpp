@@ -1,7 +1,6 @@
 #include "handlers/report/blamedwrite.h"
 
 #include "handlers/report/playback.h"
-#include "support/base/sorting.h"
 
 #include <algorithm>
 
@@ -33,7 +32,7 @@ QList<TraceEntry> callsAndCommittedWrites(const ProgramRun &run)
     if (run.end.reason == ProgramEnd::Reason::Killed && !isInTransaction && !pending.isEmpty() &&
         run.end.trace.constLast().kind == TraceEntry::Kind::FileOperation)
         all += pending;
-    stableSortBy(all, &TraceEntry::order);
+    std::ranges::stable_sort(all, {}, &TraceEntry::order);
     return all;
 }
 

@@ -1,13 +1,13 @@
 #include "handlers/tracing/pythonlocations.h"
 
-#include "support/base/sorting.h"
-
 #include <QCoreApplication>
 #include <QDir>
 #include <QFileInfo>
 #include <QRegularExpression>
 #include <QSettings>
 #include <QStandardPaths>
+
+#include <algorithm>
 
 namespace retrylab {
 
@@ -19,7 +19,7 @@ namespace {
 QStringList newestPythonFirst(QStringList paths)
 {
     static const QRegularExpression version(uR"(3\.?(\d+)(?:\.(\d+))?[^/]*\z)"_s);
-    stableSort(paths, [](const QString &a, const QString &b) {
+    std::ranges::stable_sort(paths, [](const QString &a, const QString &b) {
         const auto numbers = [](const QString &path) {
             const auto match = version.match(path);
             return std::pair(match.captured(1).toInt(), match.captured(2).toInt());

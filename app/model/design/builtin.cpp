@@ -1,6 +1,5 @@
 #include "model/design/builtin.h"
 
-#include "support/base/sorting.h"
 #include "support/i18n/contexts.h"
 
 #include <algorithm>
@@ -279,7 +278,7 @@ const QList<Design> &builtInDesigns()
 {
     static const QList<Design> designs = [] {
         QList<DesignRow> rows = designRows();
-        stableSortBy(rows, &DesignRow::group);
+        std::ranges::stable_sort(rows, {}, &DesignRow::group);
         return designsOfRows(rows);
     }();
     return designs;

@@ -1,7 +1,5 @@
 #include "model/events/cause.h"
 
-#include "support/base/sorting.h"
-
 #include <algorithm>
 
 namespace retrylab {
@@ -36,7 +34,7 @@ QList<CauseCount> CauseTotals::counts(std::optional<Verdict> harm) const
         if (counts.constLast().isAlternative == isAlternative) // No effect is counted twice among the main causes.
             counts.last().count += *entry;
     }
-    stableSortBy(counts, [](const CauseCount &one) { return std::pair(one.isAlternative, -one.count); });
+    std::ranges::stable_sort(counts, {}, [](const CauseCount &one) { return std::pair(one.isAlternative, -one.count); });
     return counts;
 }
 

@@ -1,7 +1,5 @@
 #include "model/history/safeguards.h"
 
-#include "support/base/sorting.h"
-
 #include <algorithm>
 
 namespace retrylab {
@@ -88,7 +86,7 @@ QList<Safeguard> safeguardsOf(const Assessment &run, int request)
         if (const auto kind = safeguardOfInterruption(history, index))
             safeguards.append({*kind, index, attempt.interruptedAt});
     }
-    stableSortBy(safeguards, &Safeguard::event);
+    std::ranges::stable_sort(safeguards, {}, &Safeguard::event);
     return safeguards;
 }
 

@@ -1,7 +1,5 @@
 #include "simulation/engine/batch.h"
 
-#include "support/base/sorting.h"
-
 #include <QEventLoop>
 
 #include <algorithm>
@@ -20,7 +18,7 @@ std::vector<int> orderOf(const QList<Case> &cases)
     };
     std::vector<int> order(std::size_t(cases.size()));
     std::iota(order.begin(), order.end(), 0);
-    stableSort(order, [&](int a, int b) { return gapOf(a) < gapOf(b); });
+    std::ranges::stable_sort(order, [&](int a, int b) { return gapOf(a) < gapOf(b); });
     return order;
 }
 

@@ -2,7 +2,6 @@
 
 #include "model/history/timeline.h"
 #include "storage/durability/syncstate.h"
-#include "support/base/sorting.h"
 
 #include <algorithm>
 #include <numeric>
@@ -99,7 +98,7 @@ bool keepRepresentatives(QList<CrashState> &groups)
 {
     constexpr qsizetype maxGroups = 3;
     const auto rowCount = [](const CrashState &one) { return one.rows ? one.rows->counts.jobs + one.rows->counts.records : -1; };
-    stableSortBy(groups, rowCount);
+    std::ranges::stable_sort(groups, {}, rowCount);
     const qsizetype first = groups.constFirst().rows ? 0 : 1, intact = groups.size() - first;
     if (intact <= maxGroups)
         return false;
@@ -161,7 +160,7 @@ void PowerCutSimulator::finish()
 {
     QList<qsizetype> order(m_states.size());
     std::iota(order.begin(), order.end(), 0);
-    stableSortBy(order, [this](qsizetype group) { return outcomeRank(m_report.outcomes[group]); });
+    std::ranges::stable_sort(order, {}, [this](qsizetype group) { return outcomeRank(m_report.outcomes[group]); });
     PowerCutReport sorted = m_report;
     for (qsizetype i = 0; i < order.size(); ++i)
         sorted.outcomes[i] = m_report.outcomes[order[i]];

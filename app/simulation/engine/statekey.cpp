@@ -1,7 +1,5 @@
 #include "simulation/engine/statekey.h"
 
-#include "support/base/sorting.h"
-
 #include <QDataStream>
 
 #include <algorithm>
@@ -187,7 +185,7 @@ QByteArray volatileState(const RunState &run, SymmetryPermutation &permutation, 
     }
     if (keepsKills && run.workers.isAnyBlocked()) { // In a deadlock, the order of the timers decides what happens.
         QList<Choice> timers = run.scheduler.timers();
-        stableSort(timers, [&run](const Choice &a, const Choice &b) {
+        std::ranges::stable_sort(timers, [&run](const Choice &a, const Choice &b) {
             return run.scheduler.deadlineOf(a) < run.scheduler.deadlineOf(b);
         });
         for (Choice &timer : timers)

@@ -1,7 +1,6 @@
 #include "simulation/search/attack.h"
 
 #include "model/experiment/experimentfields.h"
-#include "support/base/sorting.h"
 
 #include <QCoreApplication>
 #include <QLocale>
@@ -141,7 +140,7 @@ void sortWeaknesses(QList<Weakness> &weaknesses)
         const FaultPlace &place = one.shortest.recording.experiment.fault.place;
         return std::tuple(one.verdict == Verdict::Half, one.kind, bool(place), one.shortest.turns.size(), place.step(), place.relayStep(), one.verdict);
     };
-    stableSort(weaknesses, [&rank](const Weakness &a, const Weakness &b) { return rank(a) < rank(b); });
+    std::ranges::stable_sort(weaknesses, [&rank](const Weakness &a, const Weakness &b) { return rank(a) < rank(b); });
 }
 
 static QString injectedFaultLabel(const Weakness &weakness)

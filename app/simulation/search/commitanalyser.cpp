@@ -2,7 +2,6 @@
 
 #include "storage/durability/workload.h"
 #include "storage/labfile/scratchfolder.h"
-#include "support/base/sorting.h"
 
 #include <QEventLoop>
 #include <QFileInfo>
@@ -58,7 +57,7 @@ CommitAnalyser::CommitAnalyser(const FileSettings &settings, const QString &fold
                                return finish(*problem);
                            findLabPlaces(result.end);
                            for (AnalysedCut &cut : m_analysis.cuts)
-                               stableSort(cut.outcomes, comesFirst);
+                               std::ranges::stable_sort(cut.outcomes, comesFirst);
                            finish(m_analysis);
                        }});
 }
@@ -95,7 +94,7 @@ void CommitAnalyser::examine(AnalysedCut &cut, Cut moment, const Trace &trace, c
     cut.disk = reader.onDiskAt(moment);
     Exploration found = explore(trace, {moment}, {.statesPerCut = kRandomStatesPerCommitCut, .stop = stop, .progress = {}});
     cut.isSampled = !found.exhaustive();
-    stableSortBy(found.classes, [](const OutcomeClass &one) { return one.story.surprise; });
+    std::ranges::stable_sort(found.classes, {}, [](const OutcomeClass &one) { return one.story.surprise; });
     for (const OutcomeClass &one : std::as_const(found.classes)) {
         const std::optional<Counts> rows = recoveredRows(one.outcome);
         if (std::ranges::find(cut.outcomes, rows, &CommitOutcome::rows) != cut.outcomes.end())

@@ -3,7 +3,6 @@
 #include "model/history/safety.h"
 #include "simulation/search/sweepsettings.h"
 #include "storage/durability/workload.h"
-#include "support/base/sorting.h"
 
 #include <QCoreApplication>
 #include <QEventLoop>
@@ -41,7 +40,7 @@ void mergeIntoCell(LevelGrid::Cell &cell, const Experiment &experiment, const Mo
         if (!cell.verdicts.contains(verdict))
             cell.verdicts.append(verdict);
     }
-    stableSort(cell.verdicts, [](Verdict one, Verdict other) { return worse(other, one) != other; });
+    std::ranges::stable_sort(cell.verdicts, [](Verdict one, Verdict other) { return worse(other, one) != other; });
 }
 
 } // namespace

@@ -1,7 +1,5 @@
 #include "simulation/search/schedules.h"
 
-#include "support/base/sorting.h"
-
 #include <QCoreApplication>
 #include <QCryptographicHash>
 
@@ -479,11 +477,11 @@ ScheduleReport ScheduleSearch::report() const
     for (auto it = counts.cbegin(); it != counts.cend(); ++it) {
         const auto &[verdict, busy, deadlock] = it.key();
         QList<Counts> left = it->left;
-        stableSort(left, [](const Counts &a, const Counts &b) { return std::tie(a.jobs, a.records) < std::tie(b.jobs, b.records); });
+        std::ranges::stable_sort(left, [](const Counts &a, const Counts &b) { return std::tie(a.jobs, a.records) < std::tie(b.jobs, b.records); });
         report.classes.append({verdict, busy, deadlock, it->count, left, examples.value(it.key()).rest});
         report.schedules += it->count;
     }
-    stableSort(report.classes, [](const ScheduleClass &a, const ScheduleClass &b) {
+    std::ranges::stable_sort(report.classes, [](const ScheduleClass &a, const ScheduleClass &b) {
         return a.verdict != b.verdict && worse(a.verdict, b.verdict) == a.verdict;
     });
     return report;

@@ -3,7 +3,6 @@
 #include "storage/durability/memoryvfs.h"
 #include "storage/durability/statememo.h"
 #include "storage/durability/statespace.h"
-#include "support/base/sorting.h"
 #include "support/i18n/contexts.h"
 
 #include <QLocale>
@@ -46,7 +45,7 @@ public:
         m_result.cancelled = m_options.stop.stop_requested();
         m_result.forgot = m_known.isFull() || m_counted.isFull();
         m_result.peakMemoBytes = m_known.bytes() + m_counted.bytes();
-        stableSort(m_result.classes, [](const OutcomeClass &a, const OutcomeClass &b) { return a.states > b.states; });
+        std::ranges::stable_sort(m_result.classes, [](const OutcomeClass &a, const OutcomeClass &b) { return a.states > b.states; });
         return std::move(m_result);
     }
 

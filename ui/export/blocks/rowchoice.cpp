@@ -1,6 +1,5 @@
 #include "export/blocks/rowchoice.h"
 
-#include "support/base/sorting.h"
 #include "views/tables/rowsmodel.h"
 
 #include <algorithm>
@@ -49,7 +48,7 @@ QList<int> chooseRows(const RowsModel &table, const Moment &moment, int count, i
     }
     QList<int> rows(priorities.size());
     std::iota(rows.begin(), rows.end(), 0);
-    stableSortBy(rows, [&priorities](int row) -> const Priority & { return priorities[row]; });
+    std::ranges::stable_sort(rows, {}, [&priorities](int row) -> const Priority & { return priorities[row]; });
     rows.resize(std::min<qsizetype>(count, rows.size()));
     std::ranges::sort(rows);
     return rows;

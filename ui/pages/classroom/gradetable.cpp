@@ -2,7 +2,6 @@
 
 #include "classroom/grading/gradesheet.h"
 #include "handlers/report/programtext.h"
-#include "support/base/sorting.h"
 #include "widgets/theme.h"
 
 #include <QHeaderView>
@@ -64,7 +63,7 @@ void GradeTable::refresh()
     m_order.resize(m_grades.rows.size());
     std::iota(m_order.begin(), m_order.end(), 0);
     if (m_areNamesHidden)
-        stableSortBy(m_order, [this](qsizetype row) { return qHash(m_grades.rows.at(row).submission.student); });
+        std::ranges::stable_sort(m_order, {}, [this](qsizetype row) { return qHash(m_grades.rows.at(row).submission.student); });
     QStringList titles;
     for (const Sheet::Column &column : gradeSheet({}, *m_grades.assignment).columns) {
         if (column.audience != Sheet::For::Machines)

@@ -1,6 +1,5 @@
 #include "pages/retention/retentionband.h"
 
-#include "support/base/sorting.h"
 #include "support/i18n/duration.h"
 #include "widgets/printing.h"
 #include "widgets/theme.h"
@@ -310,7 +309,7 @@ void RetentionBand::paintOutcomes(QPainter &painter) const
 {
     const qint64 chosen = m_shown.retrySeconds;
     QList<qint64> times = m_outcomes.keys();
-    stableSortBy(times, [chosen](qint64 time) { return std::pair(time != chosen, -time); });
+    std::ranges::stable_sort(times, {}, [chosen](qint64 time) { return std::pair(time != chosen, -time); });
     QList<QRectF> taken{QRectF(x(chosen) - 1, 0, 2, height())}; // The retry's line must not end on another time's result.
     for (const qint64 time : std::as_const(times)) {
         const QRectF marker(x(time) - em() * 0.75, (kTimeAxisTop - 0.65) * em(), em() * 1.5, em() * 1.3);

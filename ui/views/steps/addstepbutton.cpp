@@ -1,12 +1,12 @@
 #include "views/steps/addstepbutton.h"
 
-#include "support/base/sorting.h"
 #include "views/steps/stepeditor.h"
 
 #include <QEvent>
 #include <QHash>
 #include <QMenu>
 
+#include <algorithm>
 #include <utility>
 
 using namespace Qt::StringLiterals;
@@ -23,7 +23,7 @@ AddStepButton::AddStepButton(StepEditor &editor, QList<Step> steps) : m_editor(e
     setMenu(new QMenu(this));
     menu()->setToolTipsVisible(true);
     // The order in which a puzzle offers them must not give its solution away.
-    stableSortBy(m_steps, [](Step step) { return std::pair(purposeOf(step), step); });
+    std::ranges::stable_sort(m_steps, {}, [](Step step) { return std::pair(purposeOf(step), step); });
     retranslate();
 }
 

@@ -2,7 +2,6 @@
 
 #include "model/design/request.h"
 #include "session/backgroundtask.h"
-#include "support/base/sorting.h"
 #include "support/files/ownfolder.h"
 #include "window/recovery/recoverycopy.h"
 
@@ -15,6 +14,7 @@
 #include <QMessageBox>
 #include <QPushButton>
 
+#include <algorithm>
 #include <utility>
 
 using namespace Qt::StringLiterals;
@@ -47,7 +47,7 @@ RecoveryOffer::Claim RecoveryOffer::claimNext(const QStringList &roots, const QS
     QFileInfoList entries;
     for (const QString &root : roots)
         entries += QDir(root).entryInfoList(QDir::Dirs | QDir::NoDotAndDotDot | QDir::NoSymLinks);
-    stableSort(entries, [](const QFileInfo &a, const QFileInfo &b) { return a.lastModified() > b.lastModified(); });
+    std::ranges::stable_sort(entries, [](const QFileInfo &a, const QFileInfo &b) { return a.lastModified() > b.lastModified(); });
     for (const QFileInfo &entry : std::as_const(entries)) {
         const auto lock = seen.contains(entry.filePath()) ? nullptr : lockRecoveryFolder(entry.filePath());
         if (!lock)

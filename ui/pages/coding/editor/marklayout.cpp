@@ -1,6 +1,5 @@
 #include "pages/coding/editor/marklayout.h"
 
-#include "support/base/sorting.h"
 #include "widgets/theme.h"
 
 #include <QPainter>
@@ -83,7 +82,7 @@ QList<std::pair<LineMark, QRectF>> MarkLayout::placedMarks(const QTextBlock &blo
         if (block.blockNumber() + 1 == (mark.precedesLine ? std::max(1, mark.line - 1) : mark.line))
             own << mark;
     }
-    stableSortBy(own, &LineMark::precedesLine);
+    std::ranges::stable_sort(own, {}, &LineMark::precedesLine);
     for (const LineMark &mark : std::as_const(own)) {
         const qreal width = QFontMetricsF(labelFont(mark)).horizontalAdvance(mark.label) + 2;
         const bool prefersMargin = mark.precedesLine ? mark.line == 1 : mark.prefersMargin;

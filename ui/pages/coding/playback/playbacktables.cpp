@@ -3,7 +3,6 @@
 #include "handlers/report/playback.h"
 #include "handlers/report/playbacktrace.h"
 #include "handlers/report/servicetext.h"
-#include "support/base/sorting.h"
 
 #include <QCoreApplication>
 
@@ -87,7 +86,7 @@ QList<ShownTable::Row> uncommittedRowsAt(const Playback &playback, const QString
         row.ghostOf = one.process;
         row.gone = one.isRolledBack ? ShownTable::Row::Gone::RolledBack : ShownTable::Row::Gone::No;
     }
-    stableSortBy(rows, &ShownTable::Row::order);
+    std::ranges::stable_sort(rows, {}, &ShownTable::Row::order);
     return rows;
 }
 
