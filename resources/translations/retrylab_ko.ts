@@ -127,20 +127,12 @@
         <translation>모든 실행에서 외부 서비스가 중단된 상태였으므로 전달 과정은 테스트하지 않았습니다.</translation>
     </message>
     <message>
-        <source>Simulated power cuts at each kill point, with synchronous=%1: %2.</source>
-        <translation>각 종료 지점에서 전원 차단 시뮬레이션(synchronous=%1): %2.</translation>
-    </message>
-    <message>
         <source>disk states sampled</source>
         <translation>디스크 상태 표본 검사</translation>
     </message>
     <message>
         <source>simulated power cut %1</source>
         <translation>%1 전원 차단(시뮬레이션)</translation>
-    </message>
-    <message>
-        <source>a power cut during a race or inside a step</source>
-        <translation>경쟁 중이거나 단계 도중의 전원 차단</translation>
     </message>
     <message>
         <source>a power cut</source>
@@ -165,6 +157,22 @@
     <message>
         <source>Because the service fails, the client never receives a result, even without a kill: its last attempt gets %1.</source>
         <translation>서비스 장애 때문에 강제 종료가 없어도 클라이언트는 결과를 받지 못합니다. 마지막 시도의 응답은 %1입니다.</translation>
+    </message>
+    <message>
+        <source>simulated power cut inside a commit</source>
+        <translation>커밋 도중 전원 차단 시뮬레이션</translation>
+    </message>
+    <message>
+        <source>%1, with a WAL checkpoint after each commit</source>
+        <translation>%1(커밋마다 WAL 체크포인트 실행)</translation>
+    </message>
+    <message>
+        <source>Simulated power cuts at each kill point and inside each commit, with synchronous=%1: %2.</source>
+        <translation>각 종료 지점과 각 커밋 도중의 전원 차단 시뮬레이션(synchronous=%1): %2.</translation>
+    </message>
+    <message>
+        <source>a power cut during a race</source>
+        <translation>경쟁 중의 전원 차단</translation>
     </message>
 </context>
 <context>
@@ -2090,6 +2098,18 @@
         <source>The assignment. Default: the one that most programs are written for.</source>
         <translation>과제. 기본값은 가장 많은 프로그램이 해당하는 과제입니다.</translation>
     </message>
+    <message>
+        <source>Exit once the window is drawn, to measure its start-up time.</source>
+        <translation>시작 시간을 잴 수 있도록 창을 그린 직후 종료합니다.</translation>
+    </message>
+    <message>
+        <source>The encoding of file names that are not UTF-8.</source>
+        <translation>UTF-8이 아닌 파일 이름의 인코딩입니다.</translation>
+    </message>
+    <message>
+        <source>the file names in this download are not UTF-8. Add the option that shows them correctly:</source>
+        <translation>내려받은 파일의 이름이 UTF-8이 아닙니다. 이름이 올바르게 보이는 옵션을 추가하세요:</translation>
+    </message>
 </context>
 <context>
     <name>CommitScene</name>
@@ -3176,8 +3196,16 @@
 <context>
     <name>DesignStore</name>
     <message>
-        <source>%1 of your designs could not be read. Nothing was deleted: you can repair or remove each entry in %2.</source>
-        <translation>직접 만든 설계 중 %1개를 읽을 수 없습니다. 삭제된 것은 없으며, %2에서 해당 항목을 고치거나 삭제할 수 있습니다.</translation>
+        <source>%1 of your designs could not be read. Nothing was deleted: you can repair or remove each file in %2.</source>
+        <translation>직접 만든 설계 중 %1개를 읽을 수 없습니다. 삭제된 것은 없으며, %2에서 해당 파일을 고치거나 삭제할 수 있습니다.</translation>
+    </message>
+    <message>
+        <source>Your designs have not been saved.</source>
+        <translation>직접 만든 설계가 저장되지 않았습니다.</translation>
+    </message>
+    <message>
+        <source>another program is using it</source>
+        <translation>다른 프로그램이 사용 중입니다</translation>
     </message>
 </context>
 <context>
@@ -3684,21 +3712,6 @@
     <message>
         <source>truncate %1</source>
         <translation>%1 자르기</translation>
-    </message>
-</context>
-<context>
-    <name>FileSet</name>
-    <message>
-        <source>it is a link to another file of this export</source>
-        <translation>함께 내보내는 다른 파일을 가리키는 링크입니다</translation>
-    </message>
-    <message>
-        <source>%1; the old file was kept as %2</source>
-        <translation>%1. 기존 파일은 다음 이름으로 남아 있습니다: %2</translation>
-    </message>
-    <message>
-        <source>the program was interrupted</source>
-        <translation>프로그램이 중단되었습니다</translation>
     </message>
 </context>
 <context>
@@ -5012,93 +5025,6 @@
     </message>
 </context>
 <context>
-    <name>JsonSyntax</name>
-    <message>
-        <source>this %1 is never closed; add %2</source>
-        <translation>이 %1 괄호가 닫히지 않았습니다. %2 괄호를 추가하세요</translation>
-    </message>
-    <message>
-        <source>this string has no closing quote (&quot;) on its line</source>
-        <translation>이 줄의 문자열에 닫는 따옴표(&quot;)가 없습니다</translation>
-    </message>
-    <message>
-        <source>the file contains a Markdown code fence (```); keep only the JSON inside it</source>
-        <translation>파일에 Markdown 코드 블록 표시(```)가 있습니다. 그 안의 JSON만 남기세요</translation>
-    </message>
-    <message>
-        <source>JSON does not allow comments; remove the comment</source>
-        <translation>JSON에는 주석을 쓸 수 없습니다. 주석을 지우세요</translation>
-    </message>
-    <message>
-        <source>use double quotes (&quot;) instead of single quotes (&apos;)</source>
-        <translation>작은따옴표(&apos;) 대신 큰따옴표(&quot;)를 사용하세요</translation>
-    </message>
-    <message>
-        <source>the line has an invisible character, such as a non-breaking space; retype its spaces</source>
-        <translation>줄 바꿈 없는 공백처럼 보이지 않는 문자가 있습니다. 이 줄의 공백을 다시 입력하세요</translation>
-    </message>
-    <message>
-        <source>use straight quotes (&quot;) instead of curly quotes (“ ”)</source>
-        <translation>둥근 따옴표(“ ”) 대신 곧은 따옴표(&quot;)를 사용하세요</translation>
-    </message>
-    <message>
-        <source>this string lacks its closing quote, or has a quote inside it that must be written as \&quot;</source>
-        <translation>문자열에 닫는 따옴표가 없거나, 문자열 안의 따옴표를 \&quot;로 쓰지 않았습니다</translation>
-    </message>
-    <message>
-        <source>there is more text after the end of the JSON; check for an extra closing bracket</source>
-        <translation>JSON이 끝난 뒤에 내용이 더 있습니다. 불필요한 닫는 괄호가 없는지 확인하세요</translation>
-    </message>
-    <message>
-        <source>a colon (:) must follow the field’s name</source>
-        <translation>필드 이름 뒤에는 콜론(:)이 와야 합니다</translation>
-    </message>
-    <message>
-        <source>there is an extra comma</source>
-        <translation>불필요한 쉼표가 있습니다</translation>
-    </message>
-    <message>
-        <source>the %1 on line %2 must be closed with %3 first</source>
-        <translation>%2번 줄의 %1 괄호를 먼저 %3 괄호로 닫아야 합니다</translation>
-    </message>
-    <message>
-        <source>a value is missing</source>
-        <translation>값이 빠졌습니다</translation>
-    </message>
-    <message>
-        <source>JSON does not allow a comma before a closing bracket; remove the comma</source>
-        <translation>JSON에서는 닫는 괄호 앞에 쉼표를 쓸 수 없습니다. 쉼표를 지우세요</translation>
-    </message>
-    <message>
-        <source>a list cannot have named fields; check the brackets of the list on line %1</source>
-        <translation>목록에는 이름 있는 필드를 넣을 수 없습니다. %1번 줄에서 시작하는 목록의 괄호를 확인하세요</translation>
-    </message>
-    <message>
-        <source>expected a comma instead of “%1”</source>
-        <translation>‘%1’ 대신 쉼표가 와야 합니다</translation>
-    </message>
-    <message>
-        <source>a comma is missing</source>
-        <translation>쉼표가 빠졌습니다</translation>
-    </message>
-    <message>
-        <source>expected a field’s name in double quotes</source>
-        <translation>큰따옴표로 감싼 필드 이름이 와야 합니다</translation>
-    </message>
-    <message>
-        <source>JSON spells these values true, false and null</source>
-        <translation>JSON에서는 이 값을 true, false, null로 씁니다</translation>
-    </message>
-    <message>
-        <source>write a number without a unit, a separator or a leading zero, such as 3600 or 0.5</source>
-        <translation>숫자는 3600이나 0.5처럼 단위, 구분 기호, 불필요한 0 없이 쓰세요</translation>
-    </message>
-    <message>
-        <source>a text value needs double quotes on both sides</source>
-        <translation>문자열 값은 양쪽을 큰따옴표로 감싸야 합니다</translation>
-    </message>
-</context>
-<context>
     <name>LabStatus</name>
     <message>
         <source>%1 (next run: %2)</source>
@@ -5336,10 +5262,6 @@
     <message>
         <source>your version of the server</source>
         <translation>수정한 서버</translation>
-    </message>
-    <message>
-        <source>Not allowed here: %1.</source>
-        <translation>여기서는 허용되지 않습니다: %1.</translation>
     </message>
     <message>
         <source>Moves: %1</source>
@@ -5618,10 +5540,6 @@
         <translation>true 또는 false가 필요합니다</translation>
     </message>
     <message>
-        <source>expected a timestamp such as 2026-01-31T12:00:00Z</source>
-        <translation>2026-01-31T12:00:00Z 형식의 타임스탬프가 필요합니다</translation>
-    </message>
-    <message>
         <source>expected a list in brackets</source>
         <translation>대괄호로 묶은 목록이 필요합니다</translation>
     </message>
@@ -5870,28 +5788,12 @@
         <translation>과제에는 허용되는 조작을 하나 이상 지정해야 합니다</translation>
     </message>
     <message>
-        <source>This run uses a different server or different settings.</source>
-        <translation>이 실행은 서버나 설정이 과제와 다릅니다.</translation>
-    </message>
-    <message>
-        <source>Not broken yet (%1: %2).</source>
-        <translation>아직 깨뜨리지 못했습니다(%1: %2).</translation>
-    </message>
-    <message>
         <source>(best known: %1)</source>
         <translation>(알려진 최소: %1번)</translation>
     </message>
     <message>
         <source>task “%1” cannot be solved within the move limit of %2</source>
         <translation>과제 ‘%1’: 조작 횟수 한도(%2번) 안에서 풀 수 없습니다</translation>
-    </message>
-    <message>
-        <source>task “%1” cannot be solved with the allowed actions; runs tried: %2</source>
-        <translation>허용된 조작으로 풀 수 없는 과제입니다: ‘%1’. 시도한 실행: %2</translation>
-    </message>
-    <message>
-        <source>no solution found for task “%1”; runs tried: %2</source>
-        <translation>과제 ‘%1’의 풀이를 찾지 못했습니다. 시도한 실행: %2</translation>
     </message>
     <message>
         <source>task “%1” is already solved at the start</source>
@@ -5990,10 +5892,6 @@
         <translation>zip 파일에 시스템 파일만 들어 있습니다.</translation>
     </message>
     <message>
-        <source>The zip file is incomplete or corrupt, so files may be missing. Get a new copy.</source>
-        <translation>zip 파일이 불완전하거나 손상되어 빠진 파일이 있을 수 있습니다. 파일을 다시 받으세요.</translation>
-    </message>
-    <message>
         <source>handed in more than once, with different answers; using %1</source>
         <translation>다른 답으로 재제출됨. 집계한 파일: %1</translation>
     </message>
@@ -6038,56 +5936,12 @@
         <translation>%1 파일에 답을 저장할 수 없습니다.</translation>
     </message>
     <message>
-        <source>Your progress file was damaged.</source>
-        <translation>진도 파일이 손상되었습니다.</translation>
-    </message>
-    <message>
         <source>The damaged original is kept as %1.</source>
         <translation>손상된 원본은 %1 파일에 보관했습니다.</translation>
     </message>
     <message>
-        <source>the file contains control characters</source>
-        <translation>파일에 제어 문자가 들어 있습니다</translation>
-    </message>
-    <message>
-        <source>a lesson whose name is unreadable</source>
-        <translation>이름을 읽을 수 없는 수업</translation>
-    </message>
-    <message>
-        <source>%1 (questions: %2)</source>
-        <translation>%1(문제: %2)</translation>
-    </message>
-    <message>
-        <source>Damaged answers were restored from the last good copy.</source>
-        <translation>손상된 답은 마지막 정상 사본에서 복구했습니다.</translation>
-    </message>
-    <message>
-        <source>Lost answers: %1.</source>
-        <translation>복구하지 못한 답: %1.</translation>
-    </message>
-    <message>
-        <source>Recovered without the time or the count of hints or attempts: %1.</source>
-        <translation>답은 복구했지만 시각이나 힌트·시도 횟수를 잃은 문제: %1.</translation>
-    </message>
-    <message>
-        <source>Any answers in the unreadable part are lost.</source>
-        <translation>읽을 수 없는 부분에 있던 답은 복구하지 못했습니다.</translation>
-    </message>
-    <message>
-        <source>Any answers in the unreadable part are lost. Check the lessons from %1 onwards.</source>
-        <translation>읽을 수 없는 부분에 있던 답은 복구하지 못했습니다. %1 수업부터 확인하세요.</translation>
-    </message>
-    <message>
-        <source>No answers were lost.</source>
-        <translation>잃어버린 답은 없습니다.</translation>
-    </message>
-    <message>
         <source>%1. The names in the files differ: %2 and %3</source>
         <translation>%1. 파일에 적힌 이름이 서로 다릅니다: %2, %3</translation>
-    </message>
-    <message>
-        <source>The file contains bytes that are not text.</source>
-        <translation>파일에 텍스트가 아닌 바이트가 들어 있습니다.</translation>
     </message>
     <message>
         <source>%1; the code is taken from this file</source>
@@ -6154,10 +6008,6 @@
         <translation>선택 연습: %2개 중 %1개 완료</translation>
     </message>
     <message>
-        <source>The record of your coding stages was lost. Test your code again to restore it.</source>
-        <translation>코딩 단계의 기록이 손실되었습니다. 코드를 다시 테스트하면 복구됩니다.</translation>
-    </message>
-    <message>
         <source>Not done: %1</source>
         <translation>미완료: %1</translation>
     </message>
@@ -6168,10 +6018,6 @@
     <message>
         <source>%1 (not passed)</source>
         <translation>%1 (미통과)</translation>
-    </message>
-    <message>
-        <source>expected a list of distinct stage IDs</source>
-        <translation>중복 없는 단계 ID 목록이 필요합니다</translation>
     </message>
     <message>
         <source>your code</source>
@@ -6284,10 +6130,6 @@
     <message>
         <source>journal %1</source>
         <translation>저널 %1</translation>
-    </message>
-    <message>
-        <source>expected distinct warnings about stages that passed</source>
-        <translation>통과한 단계에 대한 서로 다른 경고가 필요합니다</translation>
     </message>
     <message>
         <source>power cut %1</source>
@@ -6632,6 +6474,34 @@
     <message>
         <source>Counts as a decision</source>
         <translation>개입 횟수에 포함됩니다</translation>
+    </message>
+    <message>
+        <source>Korean (CP949)</source>
+        <translation>한국어(CP949)</translation>
+    </message>
+    <message>
+        <source>Western (CP437)</source>
+        <translation>서유럽어(CP437)</translation>
+    </message>
+    <message>
+        <source>Western (Latin-1)</source>
+        <translation>서유럽어(Latin-1)</translation>
+    </message>
+    <message>
+        <source>%1 contains null bytes.</source>
+        <translation>%1 파일에 널 바이트가 들어 있습니다.</translation>
+    </message>
+    <message>
+        <source>Your progress file was damaged, so its backup was loaded.</source>
+        <translation>진도 파일이 손상되어 백업을 불러왔습니다.</translation>
+    </message>
+    <message>
+        <source>Your progress file was damaged and has no intact backup. Answers may be missing.</source>
+        <translation>진도 파일이 손상되었고 온전한 백업도 없습니다. 답이 빠져 있을 수 있습니다.</translation>
+    </message>
+    <message>
+        <source>%1 has a missing or invalid field, or exceeds a limit: %2 lessons, %3 answers per lesson, %4 characters per answer, or %5 characters of code.</source>
+        <translation>%1 파일에 빠지거나 잘못된 필드가 있거나, 한도(수업 %2개, 수업당 답 %3개, 답당 %4자, 코드 %5자)를 넘었습니다.</translation>
     </message>
 </context>
 <context>
@@ -9272,10 +9142,6 @@
         <translation>Canvas에서 내보낸 파일이지만 ‘ID’ 열에 숫자가 있는 행이 없습니다.</translation>
     </message>
     <message>
-        <source>Row %1 is not valid UTF-8. In your spreadsheet, save the sheet as CSV UTF-8.</source>
-        <translation>%1행이 올바른 UTF-8이 아닙니다. 스프레드시트에서 CSV UTF-8 형식으로 저장하세요.</translation>
-    </message>
-    <message>
         <source>row %1 (%2)</source>
         <translation>%1행(%2)</translation>
     </message>
@@ -9294,10 +9160,6 @@
     <message>
         <source>Left out of the copy, because they have no student ID: %1</source>
         <translation>학생 ID가 없어서 사본에서 뺀 행: %1</translation>
-    </message>
-    <message>
-        <source>The sheet was not in UTF-8, and was read as %1. If text in the copy looks wrong, save the sheet as CSV UTF-8 and fill it in again.</source>
-        <translation>성적부가 UTF-8이 아니어서 %1 인코딩으로 읽었습니다. 사본의 글자가 깨져 보이면 성적부를 CSV UTF-8 형식으로 저장한 뒤 다시 채우세요.</translation>
     </message>
     <message>
         <source>The download has Canvas’s anonymous IDs, which its gradebook export lacks. Enter these scores in SpeedGrader.</source>
@@ -9422,10 +9284,6 @@
     <message>
         <source>Conflicting reviews were saved.</source>
         <translation>저장된 검토 내용이 서로 충돌합니다.</translation>
-    </message>
-    <message>
-        <source>The sheet is not in UTF-8, and its encoding is uncertain: as %1, row %2 reads “%3”. Download it again. If you edit it, save it as CSV UTF-8.</source>
-        <translation>성적부가 UTF-8이 아니며 인코딩을 확정할 수 없습니다. %1 인코딩으로 읽으면 %2행의 이름이 ‘%3’입니다. 성적부를 다시 내려받고, 편집한다면 CSV UTF-8 형식으로 저장하세요.</translation>
     </message>
     <message>
         <source>%1 in the group “%2”</source>
@@ -9818,6 +9676,10 @@
     <message>
         <source>A graded program can use only its own files.</source>
         <translation>채점 중인 프로그램은 자신의 파일에만 접근할 수 있습니다.</translation>
+    </message>
+    <message>
+        <source>It is not valid UTF-8. Download it again, or save it in Excel as “CSV UTF-8”.</source>
+        <translation>올바른 UTF-8 파일이 아닙니다. 다시 내려받거나 Excel에서 ‘CSV UTF-8’ 형식으로 저장하세요.</translation>
     </message>
 </context>
 <context>
@@ -10560,56 +10422,16 @@
 <context>
     <name>SettingsFile</name>
     <message>
-        <source>It is larger than the limit of %1 MiB.</source>
-        <translation>크기 제한(%1 MiB)을 넘습니다.</translation>
+        <source>The default settings apply until the next start, and %1 is unchanged.</source>
+        <translation>다음에 시작할 때까지 기본 설정을 사용하며, %1 파일은 그대로 둡니다.</translation>
     </message>
     <message>
-        <source>Cannot read the settings file %1. %2 Settings and your own designs will not be saved until you repair or delete this file.</source>
-        <translation>설정 파일을 읽을 수 없습니다: %1. %2 이 파일을 고치거나 삭제할 때까지 설정과 직접 만든 설계가 저장되지 않습니다.</translation>
+        <source>Cannot read the settings: %1.</source>
+        <translation>설정을 읽을 수 없습니다: %1.</translation>
     </message>
     <message>
-        <source>Cannot save settings and your own designs to %1. The file is unchanged.</source>
-        <translation>%1 파일에 설정과 직접 만든 설계를 저장할 수 없습니다. 파일은 변경되지 않았습니다.</translation>
-    </message>
-    <message>
-        <source>another program is using it</source>
-        <translation>다른 프로그램이 사용 중입니다</translation>
-    </message>
-    <message>
-        <source>The settings in %1 were damaged.</source>
-        <translation>%1에 저장된 설정이 손상되었습니다.</translation>
-    </message>
-    <message>
-        <source>Damaged entries were restored from the last good copy.</source>
-        <translation>손상된 항목은 마지막 정상 사본에서 복구했습니다.</translation>
-    </message>
-    <message>
-        <source>Lost designs: %1.</source>
-        <translation>복구하지 못한 설계: %1.</translation>
-    </message>
-    <message>
-        <source>Settings reset to their defaults: %1.</source>
-        <translation>기본값으로 되돌린 설정: %1.</translation>
-    </message>
-    <message>
-        <source>Any settings and designs in the unreadable part are lost.</source>
-        <translation>읽을 수 없는 부분에 있던 설정과 설계는 복구하지 못했습니다.</translation>
-    </message>
-    <message>
-        <source>Nothing was lost.</source>
-        <translation>잃어버린 내용은 없습니다.</translation>
-    </message>
-    <message>
-        <source>The damaged original is kept as %1.</source>
-        <translation>손상된 원본은 %1 파일에 보관했습니다.</translation>
-    </message>
-    <message>
-        <source>access was denied</source>
-        <translation>접근이 거부되었습니다</translation>
-    </message>
-    <message>
-        <source>it would exceed the limit of %1 MiB</source>
-        <translation>크기 제한인 %1 MiB를 넘게 됩니다</translation>
+        <source>The settings were damaged and have been reset. The damaged file is kept as %1.</source>
+        <translation>설정이 손상되어 초기화했습니다. 손상된 파일은 %1에 보관했습니다.</translation>
     </message>
 </context>
 <context>
@@ -10876,6 +10698,17 @@
     </message>
 </context>
 <context>
+    <name>SettingsUpgrade</name>
+    <message>
+        <source>Your designs from an earlier version could not be copied. %1</source>
+        <translation>이전 버전에서 만든 설계를 복사하지 못했습니다. %1</translation>
+    </message>
+    <message>
+        <source>The settings in %1 cannot be read.</source>
+        <translation>%1에 저장된 설정을 읽을 수 없습니다.</translation>
+    </message>
+</context>
+<context>
     <name>Slide</name>
     <message>
         <source>Untitled slide</source>
@@ -11105,10 +10938,6 @@
     <message>
         <source>expected a text file of at most 1 MiB</source>
         <translation>1 MiB 이하의 텍스트 파일이어야 합니다</translation>
-    </message>
-    <message>
-        <source>The file is not a text file.</source>
-        <translation>텍스트 파일이 아닙니다.</translation>
     </message>
 </context>
 <context>
@@ -11827,6 +11656,18 @@
     <message>
         <source>The file is not valid UTF-8. Save it again with UTF-8 encoding.</source>
         <translation>올바른 UTF-8 파일이 아닙니다. UTF-8 인코딩으로 다시 저장하세요.</translation>
+    </message>
+    <message>
+        <source>%1, in or just before “%2”. Check the commas, brackets and quotes; JSON allows neither comments nor curly quotes</source>
+        <translation>‘%2’ 부분이나 바로 앞에 오류가 있습니다(%1). 쉼표, 괄호, 따옴표를 확인하세요. JSON에는 주석과 둥근 따옴표를 쓸 수 없습니다</translation>
+    </message>
+    <message>
+        <source>double the backslash in “%1”</source>
+        <translation>‘%1’ 부분의 백슬래시를 두 번 쓰세요</translation>
+    </message>
+    <message>
+        <source>a field is repeated in “%1”; keep only one</source>
+        <translation>‘%1’ 부분의 필드가 중복됩니다. 하나만 남기세요</translation>
     </message>
 </context>
 <context>
@@ -13731,6 +13572,10 @@
         <source>the existing file is read-only</source>
         <translation>기존 파일이 읽기 전용입니다</translation>
     </message>
+    <message>
+        <source>it is a link to another file of this export</source>
+        <translation>함께 내보내는 다른 파일을 가리키는 링크입니다</translation>
+    </message>
 </context>
 <context>
     <name>Why</name>
@@ -14556,6 +14401,14 @@
     <message>
         <source>Submissions: %1 · with answers to lessons: %2</source>
         <translation>제출물 %1개 · 수업 답안이 있는 제출물 %2개</translation>
+    </message>
+    <message>
+        <source>Choose the encoding of the file names to see the results.</source>
+        <translation>결과를 보려면 파일 이름의 인코딩을 고르세요.</translation>
+    </message>
+    <message>
+        <source>File name encoding…</source>
+        <translation>파일 이름 인코딩…</translation>
     </message>
 </context>
 <context>
@@ -17466,6 +17319,21 @@ any level</source>
     <message>
         <source>Passed with warnings</source>
         <translation>통과했지만 경고 있음</translation>
+    </message>
+</context>
+<context>
+    <name>retrylab::NameEncodingDialog</name>
+    <message>
+        <source>File name encoding</source>
+        <translation>파일 이름 인코딩</translation>
+    </message>
+    <message>
+        <source>Some file names are not UTF-8. Choose the encoding that shows them correctly.</source>
+        <translation>일부 파일 이름이 UTF-8이 아닙니다. 이름이 올바르게 보이는 인코딩을 고르세요.</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>취소</translation>
     </message>
 </context>
 <context>
