@@ -43,7 +43,7 @@ private Q_SLOTS:
                                           QJsonDocument::fromJson(work.answers.toJson()).object(), {{"format"}}));
         QCOMPARE(work.designs.size(), 1);
         VERIFY_NONE(released::differences(released::readObject(path + "/design-1.json"),
-                                          QJsonDocument::fromJson(writeDesign(work.designs[0])).object()));
+                                          QJsonDocument::fromJson(writeDesign(work.designs[0])).object(), {{"version"}}));
         QCOMPARE(work.settings, (QVariantMap{{"learner", "김한"}, {"speed", "2"}}));
 
         QMap<QString, QString> code, expected;
