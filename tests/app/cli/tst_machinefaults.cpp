@@ -1,7 +1,7 @@
 #include "support/classfolder.h"
 #include "support/disktrouble.h"
 #include "support/labtest.h"
-#include "support/preload/faultplan.h"
+#include "support/preload/callfaults.h"
 #include "support/tools.h"
 
 #include <QJsonDocument>
@@ -22,13 +22,13 @@ class TestMachineFaults : public QObject
 
     struct Fault
     {
-        FaultPlan::Calls calls;
+        CallFaults::Calls calls;
         int error;
         bool lasts; ///< Every later call fails too.
     };
-    static constexpr std::array kFaults{Fault{FaultPlan::Writes, ENOSPC, false}, Fault{FaultPlan::Writes, EIO, false},
-                                        Fault{FaultPlan::Writes, ENOSPC, true}, Fault{FaultPlan::ProcessStarts, EAGAIN, false},
-                                        Fault{FaultPlan::ProcessStarts, EAGAIN, true}};
+    static constexpr std::array kFaults{Fault{CallFaults::Writes, ENOSPC, false}, Fault{CallFaults::Writes, EIO, false},
+                                        Fault{CallFaults::Writes, ENOSPC, true}, Fault{CallFaults::ProcessStarts, EAGAIN, false},
+                                        Fault{CallFaults::ProcessStarts, EAGAIN, true}};
 
     /// A computer with a home and a temporary folder of its own.
     class Machine
@@ -39,7 +39,7 @@ class TestMachineFaults : public QObject
             QDir(m_root.path()).mkpath("disk/tmp");
             if (m_memory < 0)
                 qFatal("cannot create the fault plan");
-            m_plan = new (shmat(m_memory, nullptr, 0)) FaultPlan;
+            m_plan = new (shmat(m_memory, nullptr, 0)) CallFaults;
             shmctl(m_memory, IPC_RMID, nullptr); // Linux removes it when the last process detaches.
         }
         ~Machine() { shmdt(m_plan); }
@@ -67,15 +67,15 @@ class TestMachineFaults : public QObject
 
     private:
         QTemporaryDir m_root;
-        int m_memory = shmget(IPC_PRIVATE, sizeof(FaultPlan), 0600);
-        FaultPlan *m_plan = nullptr;
+        int m_memory = shmget(IPC_PRIVATE, sizeof(CallFaults), 0600);
+        CallFaults *m_plan = nullptr;
     };
 
     static bool namesCause(const QString &message, const Fault &fault)
     {
         static const QRegularExpression full("is full|No space left"), failing("disk I/O error|Input/output error"),
             limit("too many processes|Resource temporarily unavailable");
-        if (fault.calls == FaultPlan::ProcessStarts)
+        if (fault.calls == CallFaults::ProcessStarts)
             return message.contains(limit);
         // SQLite does not always pass the errno on, and here the disk does not look full afterwards.
         return message.contains(failing) || message.contains("unable to open database file") ||

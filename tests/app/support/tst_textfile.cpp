@@ -11,10 +11,6 @@
 
 using namespace retrylab;
 
-#ifndef Q_MOC_RUN // moc cannot parse escaped quotes in a raw string.
-constexpr auto kFieldsThatRecur = R"({"a": {"a": "a", "b": "\"a\": {\\"}, "b": [{"a": "}"}, {"a": "it\'s \u00e9\n"}]})";
-#endif
-
 namespace {
 
 const QString kKorean = QStringLiteral("# 수업의 제목\n“재시도”는 worker에게 다시 묻습니다.\n");
@@ -144,7 +140,13 @@ private Q_SLOTS:
         QVERIFY2(text.trouble->why.contains("“" + json.section(u'\n', line - 1, line - 1) + "”"), qPrintable(text.trouble->why));
     }
 
-    void aFieldMayRecurInOtherObjectsAndInText() { QVERIFY(!JsonText(kFieldsThatRecur).trouble); }
+    void aFieldMayRecurInOtherObjectsAndInText()
+    {
+        // Not a raw string, which moc would fail to parse.
+        const QByteArray json = "{\"a\": {\"a\": \"a\", \"b\": \"\\\"a\\\": {\\\\\"}, \"b\": [{\"a\": \"}\"}, {\"a\": \"it\\'s "
+                                "\\u00e9\\n\"}]}";
+        QVERIFY(!JsonText(json).trouble);
+    }
 
     void theQuotedLineIsShortAndShowsInvisibleCharacters()
     {

@@ -1,6 +1,6 @@
 // Loaded before the C library (LD_PRELOAD), it counts the writes or process starts of a process and its descendants, and fails
-// those that a FaultPlan selects. A write is any call that needs disk space in the folder RETRYLAB_FAULT_FOLDER.
-#include "support/preload/faultplan.h"
+// those that a CallFaults selects. A write is any call that needs disk space in the folder RETRYLAB_FAULT_FOLDER.
+#include "support/preload/callfaults.h"
 
 #include <array>
 #include <cerrno>
@@ -16,9 +16,9 @@
 
 namespace {
 
-using retrylab::FaultPlan;
+using retrylab::CallFaults;
 
-FaultPlan *plan = nullptr;
+CallFaults *plan = nullptr;
 const char *folder = nullptr;
 
 /// Every argument is passed on unchanged in its register.
@@ -36,10 +36,10 @@ __attribute__((constructor)) void mapPlan()
     if (!id || !folder)
         return;
     if (void *mapped = shmat(int(std::strtol(id, nullptr, 10)), nullptr, 0); reinterpret_cast<long>(mapped) != -1)
-        plan = static_cast<FaultPlan *>(mapped);
+        plan = static_cast<CallFaults *>(mapped);
 }
 
-bool counts(FaultPlan::Calls calls)
+bool counts(CallFaults::Calls calls)
 {
     return plan && plan->calls == calls;
 }
@@ -56,7 +56,7 @@ bool failsNow()
 bool failsPath(long argument)
 {
     const auto *path = reinterpret_cast<const char *>(argument); // NOLINT(performance-no-int-to-ptr)
-    return counts(FaultPlan::Writes) && std::strncmp(path, folder, std::strlen(folder)) == 0 && failsNow();
+    return counts(CallFaults::Writes) && std::strncmp(path, folder, std::strlen(folder)) == 0 && failsNow();
 }
 
 bool failsCreation(long path)
@@ -77,12 +77,12 @@ __attribute__((noinline)) bool failsOpenFile(long descriptor)
 /// Before exec(), a child of QProcess has a stack of only 4 kB. It writes only to a pipe there.
 bool failsDescriptor(long descriptor)
 {
-    return counts(FaultPlan::Writes) && lseek(int(descriptor), 0, SEEK_CUR) >= 0 && failsOpenFile(descriptor);
+    return counts(CallFaults::Writes) && lseek(int(descriptor), 0, SEEK_CUR) >= 0 && failsOpenFile(descriptor);
 }
 
 bool failsStart()
 {
-    return counts(FaultPlan::ProcessStarts) && failsNow();
+    return counts(CallFaults::ProcessStarts) && failsNow();
 }
 
 } // namespace

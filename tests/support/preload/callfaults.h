@@ -5,7 +5,7 @@
 namespace retrylab {
 
 /// The contents of the file that RETRYLAB_FAULT_PLAN names. Every process that preloads failingcalls.cpp maps it.
-struct FaultPlan
+struct CallFaults
 {
     enum Calls { Writes, ProcessStarts };
 
