@@ -28,7 +28,7 @@ NameEncodingDialog::NameEncodingDialog(const UndecodedNames &names, QWidget *par
         layout->addRow(button, preview);
     }
     auto *buttons = new QDialogButtonBox;
-    buttons->addButton(tr("Cancel"), QDialogButtonBox::RejectRole)->setFocus(); // No encoding is the default.
+    buttons->addButton(tr("Cancel"), QDialogButtonBox::RejectRole);
     connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
     layout->addRow(buttons);
 }
