@@ -261,7 +261,7 @@ private Q_SLOTS:
         QTest::newRow("check one-comit") << "did you mean “one-commit”?";
         QTest::newRow("check outbox --retry-design one-comit") << "did you mean “one-commit”?";
         QTest::newRow("check one-commit --formt csv") << "did you mean “--format”?";
-        QTest::newRow("check one-commit -formt csv") << "did you mean “--format”?";
+        QTest::newRow("check one-commit -theme dark") << "check does not support -theme";
         QTest::newRow("check one-commit --format jsno") << "did you mean “json”?";
         QTest::newRow("--verison") << "did you mean “--version”?";
         QTest::newRow("dance") << "unknown command “dance”; see retrylab --help";
