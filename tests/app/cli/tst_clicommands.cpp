@@ -123,7 +123,7 @@ private Q_SLOTS:
         const QString page = folder.filePath("page.html"), kept = folder.filePath("runs"), notes = folder.filePath("notes.html");
         const std::pair<QStringList, int> pages[]{{words("page check effect-only --kill 1 -o") + QStringList{page}, 1},
                                                   {words("page kill-points --output") + QStringList{page}, 3},
-                                                  {words("page schedules effect-first") + QStringList{"-o" + page}, 2},
+                                                  {words("page schedules effect-first") + QStringList{"--output=" + page}, 2},
                                                   {words("check effect-only --save-run") + QStringList{page}, 3}};
         for (const auto &[arguments, count] : pages) {
             const Ended ended = retrylabRun(arguments);
