@@ -278,6 +278,9 @@ private Q_SLOTS:
             expected.outbox = {{1, "reader-1", "done", 30}, {2, "reader-2", "완료", std::nullopt}};
         if (version >= 4)
             expected.jobs = {{1, "report", "reader-1", "request-7"}, {2, "보고서", "reader-2", "request-8"}};
+        const bool isOfARun = path.endsWith("-1.3.sqlite");
+        if (isOfARun)
+            expected = {{{1, "report"}}, {{1, "reader-1", "request-7", "report", 1, 0}}, {}, {1, 1}, 0, {}};
         expected.messages = expected.outbox.size();
 
         const QString copy = copyOf(path);
@@ -285,7 +288,7 @@ private Q_SLOTS:
         QVERIFY(file);
         const auto opened = (*file)->read(10);
         QVERIFY(opened && *opened == expected);
-        QVERIFY((*file)->setKeys({true, version >= 4})); // This migrates the file.
+        QVERIFY((*file)->setKeys({true, version >= 4 && !isOfARun})); // This migrates the file.
         const auto migrated = (*file)->read(10);
         QVERIFY(migrated && *migrated == expected);
         QCOMPARE(sqliteUserVersion(copy), int(LabFile::formatVersion));
@@ -300,6 +303,8 @@ private Q_SLOTS:
         OutsideTables expected{{{1, "1", "reader-1", "보고서"}}, {{1, "key-1", "request-7", false}, {2, "", "request-8", true}}};
         if (version >= 2)
             expected.numbers = {{1, "request-7", 1}};
+        if (path.endsWith("-1.3.sqlite"))
+            expected = {{}, {{1, "reader-1:request-7", "reader-1:request-7", false}}};
         const auto file = OutsideFile::open(copyOf(path));
         QVERIFY(file);
         const auto rows = (*file)->look();
@@ -307,7 +312,7 @@ private Q_SLOTS:
         const auto payload = (*file)->payloadOfCharge(1);
         QVERIFY(payload);
         QCOMPARE(payload->value_or("none"), version >= 3 ? "report" : "none");
-        const auto retry = (*file)->charge("key-1", "request-7", "report");
+        const auto retry = (*file)->charge(expected.charges[0].key, expected.charges[0].reference, "report");
         QVERIFY(retry && retry->known);
     }
 

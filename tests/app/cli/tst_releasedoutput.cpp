@@ -191,7 +191,9 @@ private Q_SLOTS:
                     if (!option)
                         continue;
                     QVERIFY2(option->takesValue() == recorded["takesValue"].toBool(), where);
-                    QVERIFY2(!recorded["default"].isString() || option->defaultValue == recorded["default"].toString(), where);
+                    const bool hasOtherDefault = recorded["default"].isString() &&
+                                                 option->defaultValue != recorded["default"].toString();
+                    QVERIFY2(hasOtherDefault == ruleFields("changedDefaults", name).contains(spelling), where);
                     for (const QString &choice : recorded["choices"].toVariant().toStringList())
                         QVERIFY2(option->choices.contains(choice), qPrintable(where + ' ' + choice));
                     for (const QJsonValue limit : recorded["accepts"].toArray())
@@ -210,7 +212,8 @@ private Q_SLOTS:
             QVERIFY2(!lines.contains(command.line), qPrintable(command.line));
             lines << command.line;
         }
-        QCOMPARE(m_rules.keys(), (QStringList{"catalogues", "corrections", "environment", "prose", "removedOptions", "times"}));
+        QCOMPARE(m_rules.keys(), (QStringList{"catalogues", "changedDefaults", "corrections", "environment", "prose",
+                                              "removedOptions", "times"}));
         for (const char *kind : {"catalogues", "environment", "prose", "times"}) {
             for (const QString &command : m_rules[kind].toObject().keys()) {
                 for (const QString &field : ruleFields(kind, command))
@@ -221,13 +224,15 @@ private Q_SLOTS:
             QVERIFY2(lines.contains(line), qPrintable(line));
     }
 
-    void everyRemovedOptionHasAnUpgradeStep()
+    void everyChangedOptionHasAnUpgradeStep()
     {
         const QString changes = QString::fromUtf8(stored::read(RETRYLAB_SOURCE_DIR "/resources/docs/changes.md"));
         const QString newestRelease = changes.section("\n## ", 1, 1);
-        for (const QString &command : m_rules["removedOptions"].toObject().keys()) {
-            for (const QString &option : ruleFields("removedOptions", command))
-                QVERIFY2(newestRelease.contains(option + '`'), qPrintable(command + ' ' + option));
+        for (const char *kind : {"changedDefaults", "removedOptions"}) {
+            for (const QString &command : m_rules[kind].toObject().keys()) {
+                for (const QString &option : ruleFields(kind, command))
+                    QVERIFY2(newestRelease.contains(option), qPrintable(command + ' ' + option));
+            }
         }
     }
 
