@@ -221,7 +221,7 @@ private Q_SLOTS:
         const auto book = parseGradebook(sheet);
         const QString report = gradebookReport(fill(sheet, Platform::Moodle, {{"7", 4}}), *book, book->columns[0], "a")
                                    .join('\n');
-        QVERIFY2(report.contains("no student ID: row 4 (Mean 4)\n"), qPrintable(report));
+        QVERIFY2(report.endsWith("no student ID: row 4 (Mean 4)"), qPrintable(report));
     }
 
     void theManualHasTheUploadSteps()

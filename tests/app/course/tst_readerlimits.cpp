@@ -170,7 +170,7 @@ private Q_SLOTS:
         const QList<SavedRun> runs{{m_runs[0], "한글"}};
         const QByteArray page = *webPage(runs);
         QList<QByteArray> files{writeRuns(runs) + QByteArray(4096, '\0'), "\r\n \n" + page};
-        for (const char *encoding : {"UTF-16", "UTF-32", "CP949"}) {
+        for (const char *encoding : {"UTF-16", "UTF-32"}) {
             QProcess iconv;
             iconv.start("iconv", {"-c", "-f", "UTF-8", "-t", encoding, stored::write(m_folder.filePath("page"), page)});
             QVERIFY(iconv.waitForFinished(waitLimitMs()));
@@ -183,6 +183,13 @@ private Q_SLOTS:
             QVERIFY2(read, bytes.left(20).toHex().constData());
             QCOMPARE(writeRuns(*read), writeRuns(runs));
         }
+    }
+
+    void aPageInAnotherEncodingNamesTheCause()
+    {
+        QByteArray page = *webPage({{m_runs[0], "한글"}});
+        const auto read = loadRuns(stored::write(m_folder.filePath("page"), page.replace("한글", "\xc7\xd1\xb1\xdb")));
+        QVERIFY(!read && read.error().text().contains("Save it again with UTF-8"));
     }
 
     void servicesFileWithAnInvalidId()
