@@ -35,10 +35,8 @@ QMap<Verdict, ScheduleClass> badOf(const ScheduleReport &report)
             bad.insert(one.verdict, one);
         } else if (isBad(one.verdict)) {
             known->schedules += one.schedules;
-            if (one.shortest.size() < known->shortest.size()) {
+            if (one.shortest.size() < known->shortest.size())
                 known->shortest = one.shortest;
-                known->story = one.story;
-            }
         }
     }
     return bad;
@@ -227,6 +225,8 @@ Attack::Attack(const Experiment &base, const AttackOptions &options, const QStri
     m_report.goesOutside = base.design.goesOutside() && (base.service == ServiceFate::Up || base.service == ServiceFate::Down);
     m_report.isServiceDown = base.design.goesOutside() && base.service == ServiceFate::Down;
     connect(&m_runner, &FaultRunner::progressed, this, [this](const FaultCoverage &coverage, int open) {
+        if (m_report.parts.constLast().kind > m_kinds.constFirst()) // Only the examples of the races are running.
+            return;
         const auto &races = coverage.withoutKills;
         Q_EMIT progressed(races ? AttackKind::RaceAndKill : m_kinds.constFirst(), coverage.runs - (races ? races->runs : 0), open);
     });
@@ -287,32 +287,34 @@ void Attack::takeCrash(const Case &one, const RunResult &run)
 
 void Attack::interleave(const Experiment &experiment, ScheduleOptions options)
 {
-    options.tellsShortest = true;
     options.maxRuns = m_options.mostRuns;
     const auto take = [this](const Case &, const RunResult &run) {
         if (m_options.stopsAtFirst && isBad(run.end.verdict()))
             m_runner.stop();
     };
-    m_runner.start({.interleaved = experiment, .options = options}, take, [this, options](const FaultCoverage &coverage) {
-        takeInterleavings(coverage, options.kills);
-        continueAfter(coverage);
-    });
+    const FaultPlan plan{.interleaved = experiment, .options = options};
+    m_runner.start(plan, take, std::bind_front(&Attack::takeInterleavings, this, plan));
 }
 
-/// What the search has found, told apart by whether it takes a kill.
-void Attack::takeInterleavings(const FaultCoverage &coverage, bool hasKills)
+/// What the search has found, told apart by whether it takes a kill, and the shortest of each run again.
+void Attack::takeInterleavings(const FaultPlan &search, const FaultCoverage &coverage)
 {
     const AttackKind kind = m_kinds.constFirst();
     const ScheduleReport &all = coverage.interleavings;
     const ScheduleReport races = coverage.withoutKills.value_or(all);
     const auto bad = badOf(races), worse = badOf(all);
     m_report.parts.append({kind, races.schedules, schedulesOf(bad), races.runs, coverage.withoutKills || all.complete});
-    if (hasKills) {
+    if (search.options.kills) {
         m_report.parts.append({AttackKind::RaceAndKill, all.schedules - races.schedules, schedulesOf(worse) - schedulesOf(bad),
                                all.runs - races.runs, all.complete});
     }
-    const auto add = [this](AttackKind as, const ScheduleClass &one, double schedules) {
-        m_report.weaknesses.append({as, one.verdict, schedules, enactmentOf(withoutUnusedRetries(one.story.recording))});
+    if (coverage.error)
+        return continueAfter(coverage);
+    FaultPlan examples;
+    QList<Weakness> found;
+    const auto add = [&](AttackKind as, const ScheduleClass &one, double schedules) {
+        examples.cases.emplaceBack(Case{{}, *search.interleaved}).experiment.schedule = one.shortest;
+        found.append({as, one.verdict, schedules, {}});
     };
     for (const ScheduleClass &one : bad)
         add(kind, one, one.schedules);
@@ -320,6 +322,10 @@ void Attack::takeInterleavings(const FaultCoverage &coverage, bool hasKills)
         if (hasKill(one.shortest)) // Else that it breaks so is known.
             add(AttackKind::RaceAndKill, one, one.schedules - bad.value(one.verdict).schedules);
     }
+    const auto take = [this, found](const Case &, const RunResult &run) mutable {
+        m_report.weaknesses.emplaceBack(found.takeFirst()).shortest = enactmentOf(withoutUnusedRetries(run.recording));
+    };
+    m_runner.start(examples, take, std::bind_front(&Attack::continueAfter, this));
 }
 
 void Attack::continueAfter(const FaultCoverage &coverage)

@@ -111,7 +111,7 @@ private:
     void crash(const FaultPlan &plan);
     void takeCrash(const Case &one, const RunResult &run);
     void interleave(const Experiment &experiment, ScheduleOptions options);
-    void takeInterleavings(const FaultCoverage &coverage, bool hasKills);
+    void takeInterleavings(const FaultPlan &search, const FaultCoverage &coverage);
     void continueAfter(const FaultCoverage &coverage);
 
     Experiment m_base;
