@@ -76,7 +76,7 @@ private Q_SLOTS:
         const auto lesson = lessonWith(R"("design": "effect-only")",
                                        R"("wanted": "end.jobs = 2", "use": ["kill"], "solution": {"kill": "nowhere"})");
         QVERIFY(!lesson);
-        QVERIFY2(lesson.error().text().contains("questions[0].solution.kill"), qPrintable(lesson.error().text()));
+        QVERIFY2(lesson.error().text().contains("questions[1].solution.kill"), qPrintable(lesson.error().text()));
     }
 
     /// Stored answers are matched to a lesson by its checksum, which is that of the file before the upgrade.
@@ -109,7 +109,7 @@ private Q_SLOTS:
         row("deletion at the end", safe, R"("wanted": "end.verdict = half", "use": ["deletion"])");
         row("unsolvable", safe, R"("wanted": "end.jobs = 2", "use": ["kill"], "acts": 1)", "no solution found");
         row("solved already", unsafe, R"("wanted": "end.jobs = 1", "use": ["kill"])", "already solved");
-        row("wrong solution", unsafe, R"("wanted": "end.jobs = 2", "use": ["kill"], "solution": {"kill": "after-reply"})",
+        row("wrong solution", unsafe, R"("wanted": "end.jobs = 2", "use": ["kill"], "solution": {"kill": "before-insert-job"})",
             "does not reach the goal");
         row("forbidden solution", unsafe, R"("wanted": "end.jobs = 2", "use": ["turns"], "solution": {"kill": "before-reply"})",
             "no solution found");
