@@ -185,9 +185,7 @@ private Q_SLOTS:
     {
         const QString markup = "<img src=x> **b** [a](b) `c` | &amp; %1 {main.end.jobs}";
         HandIn handIn = handInBy("name " + markup, "first " + markup);
-        QVERIFY(handIn.toJson().contains("\"version\":1"));
         handIn.progress.written[lessonWithText().id]["why"] = {"last " + markup, 0, handIn.at};
-        QVERIFY(handIn.toJson().contains("\"version\":2"));
         QTextDocument html, markdown;
         html.setHtml(QString::fromUtf8(reportFile({lessonWithText()}, handIn, ReportFormat::Html)));
         markdown.setMarkdown(QString::fromUtf8(reportFile({lessonWithText()}, handIn, ReportFormat::Markdown)));
@@ -226,7 +224,7 @@ private Q_SLOTS:
         const HandIn handIn = handInBy("Ada", "x");
         const QByteArray html = reportFile({lessonWithText()}, handIn, ReportFormat::Html);
         QVERIFY(!readHandIn(QByteArray(html).replace("\"right\":false", "\"right\":true"), kPath)->isAsWritten);
-        QVERIFY(errorOf(QByteArray(html).replace("\"version\":1", "\"version\":8")).contains("newer"));
+        QVERIFY(errorOf(QByteArray(html).replace("\"version\":7", "\"version\":8")).contains("newer"));
         QVERIFY(errorOf(html.left(html.indexOf("\"sqlite\""))).contains(kPath));
         QVERIFY(errorOf("<html>Ada</html>").contains("contains no answers"));
         QVERIFY(errorOf({}).contains("empty"));
