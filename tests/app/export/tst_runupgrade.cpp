@@ -63,6 +63,10 @@ private Q_SLOTS:
         Experiment unanswered = cutAt(u"one-commit", "before-reply");
         unanswered.policy.tries = 1;
         QTest::newRow("unanswered") << unanswered << QByteArray(R"("missingEvidence":"unanswered")");
+
+        Experiment unsent = cutAt(u"outbox", "after-reply");
+        unsent.relays = 0;
+        QTest::newRow("unsent email") << unsent << QByteArray(R"("missingEvidence":"pending")");
     }
     void outcomesOfACutGetTheirExactVerdicts()
     {
