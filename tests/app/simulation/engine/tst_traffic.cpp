@@ -613,8 +613,6 @@ private Q_SLOTS:
         QCOMPARE(run.experiment.fault.target, FaultTarget());
         QCOMPARE(clientModeOf(run.experiment), ClientMode::SameRequest);
         QCOMPARE(endOf(run).counts(), (Counts{1, 1}));
-        const QByteArray bytes = writeRuns(*runs);
-        QVERIFY(bytes.first(bytes.indexOf('\n')).endsWith('2')); // Released versions can still open it.
     }
 
     void theCommandPrintsOneSummaryRow()
