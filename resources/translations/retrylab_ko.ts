@@ -160,7 +160,7 @@
     </message>
     <message>
         <source>simulated power cut inside a commit</source>
-        <translation>커밋 도중 전원 차단 시뮬레이션</translation>
+        <translation>커밋 도중 전원 차단(시뮬레이션)</translation>
     </message>
     <message>
         <source>%1, with a WAL checkpoint after each commit</source>
@@ -3405,10 +3405,6 @@
 </context>
 <context>
     <name>Fate</name>
-    <message>
-        <source>not on disk</source>
-        <translation>디스크에 없음</translation>
-    </message>
     <message numerus="yes">
         <source>%1; and %n more</source>
         <translation>
@@ -3418,22 +3414,6 @@
     <message>
         <source>Everything had reached the disk.</source>
         <translation>모든 변경이 디스크에 반영되었습니다.</translation>
-    </message>
-    <message>
-        <source>on disk, durable (fsync)</source>
-        <translation>디스크에 있음(fsync 완료)</translation>
-    </message>
-    <message>
-        <source>on disk, no fsync</source>
-        <translation>디스크에 있음(fsync 전)</translation>
-    </message>
-    <message>
-        <source>torn: partly on disk</source>
-        <translation>일부만 디스크에 있음(찢어진 쓰기)</translation>
-    </message>
-    <message>
-        <source>file does not exist</source>
-        <translation>파일 없음</translation>
     </message>
     <message>
         <source>part of: %1</source>

@@ -202,9 +202,10 @@ Result<QList<SavedRun>> readRuns(const QByteArray &bytes, const QString &path)
         if (!json)
             return json.error();
         auto runs = runsFromJson(*json, found.version);
-        if (!runs)
-            return loadError(path, runs.error().text());
-        return runs;
+        if (runs)
+            return runs;
+        const Result<QString> text = isPage ? decodedText(bytes) : QString();
+        return loadError(path, text ? runs.error().text() : text.error().text());
     } catch (const std::bad_alloc &) { // A file close to the limits needs several hundred MB.
         return loadError(path, RunFileText::tr("there is not enough memory to open it"));
     }

@@ -54,14 +54,6 @@ QList<CommitGroup> Design::commitGroups() const
     return groupsOf(steps);
 }
 
-bool Design::promisesFirst() const
-{
-    const auto groups = commitGroups();
-    return std::any_of(groups.begin(), groups.end(), [this](const CommitGroup &group) {
-        return group.last > steps.indexOf(Step::Reply) && std::any_of(steps.begin() + group.first, steps.begin() + group.last + 1, storesJob);
-    });
-}
-
 int Design::firstJob() const
 {
     const auto job = std::find_if(steps.begin(), steps.end(), storesJob);

@@ -78,8 +78,6 @@ struct Design
     int knowsAgainAt() const;
     /// Steps follow its reply: the client has its answer while the worker is still at work.
     bool worksAfterReply() const { return !steps.isEmpty() && steps.last() != Step::Reply; }
-    /// It answers NEW before the job is committed.
-    bool promisesFirst() const;
     /// What stands in the job of an item: the payload, or "payload 2/3" where there are several.
     QString jobPayload(const QString &payload, int item) const;
     /// The inverse of jobPayload().

@@ -261,11 +261,6 @@ QList<CauseCount> Assessment::causeCounts(std::optional<Verdict> harm) const
     return m_isIntact ? m_causes.counts(harm) : QList<CauseCount>();
 }
 
-bool Assessment::hasJustOverwrittenValue() const
-{
-    return std::ranges::any_of(m_changed, [this](int index) { return history(index).overwrittenAt == m_eventIndex; });
-}
-
 qint64 Assessment::recordsOf(const RecordRow &record) const
 {
     return m_ledger.tally(ownerOf(record)).records;

@@ -92,8 +92,6 @@ public:
     const QList<int> &changedRequests() const { return m_changed; }
     /// The duplicate effects that appeared with the last event.
     const QList<Repetition> &repetitions() const { return m_histories.repetitions(); }
-    /// Whether an earlier request replaced the value of a later one with the last event.
-    bool hasJustOverwrittenValue() const;
 
     /// How many requests have a verdict, without the correctly refused ones. A corrupt file is not taken into account.
     int count(Verdict verdict) const { return int(m_byVerdict[std::size_t(verdict)].size()); }

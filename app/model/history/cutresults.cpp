@@ -1,6 +1,7 @@
 #include "model/history/cutresults.h"
 
 #include "model/history/moment.h"
+#include "model/history/safety.h"
 #include "model/history/testedcauses.h"
 
 namespace retrylab {
@@ -32,6 +33,15 @@ bool isQuiescent(const Moment &moment)
         return worker.phase == WorkerStatus::Phase::AtStep || worker.phase == WorkerStatus::Phase::Blocked;
     };
     return std::ranges::all_of(moment.clients(), hasFinished) && std::ranges::none_of(moment.workers(), isWorking);
+}
+
+/// A kill point that was missed before the cut was missed in each of its outcomes.
+Qualifier missedKillQualifier(const Moment &moment)
+{
+    if (!hasMissedKillPoint(moment))
+        return Qualifier::None;
+    const bool hasKilledSomewhere = moment.experiment().fault.place.isAnywhere() && moment.totals().kills > 0;
+    return hasKilledSomewhere ? Qualifier::PartlyTested : Qualifier::FaultMissed;
 }
 
 } // namespace
@@ -67,6 +77,8 @@ void CutResults::publish(const Moment &moment)
         if (own.detail.qualifier == Qualifier::Uncertain && result.verdict != Verdict::Duplicate &&
             result.verdict != Verdict::Corrupt)
             result.detail.qualifier = Qualifier::Uncertain;
+        else if (result.detail.qualifier == Qualifier::None && tookEffectOnce(result.verdict.value_or(Verdict::Nothing)))
+            result.detail.qualifier = missedKillQualifier(moment);
     }
     if (!m_isRunExtended)
         m_outcomes[moment.cut()->shown] = {moment.cut()->effect(), own, testedCauseCounts(moment)};

@@ -12,18 +12,6 @@ namespace {
 struct FateText { Q_DECLARE_TR_FUNCTIONS(Fate) };
 }
 
-QString fateLabel(Fate fate)
-{
-    switch (fate) {
-    case Fate::Durable: return FateText::tr("on disk, durable (fsync)");
-    case Fate::OnDisk: return FateText::tr("on disk, no fsync");
-    case Fate::Torn: return FateText::tr("torn: partly on disk");
-    case Fate::NotOnDisk: return FateText::tr("not on disk");
-    case Fate::FileGone: return FateText::tr("file does not exist");
-    }
-    return {};
-}
-
 int surpriseOf(const Story &story)
 {
     int surprise = 0;

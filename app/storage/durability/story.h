@@ -12,7 +12,6 @@ enum class Fate {
     NotOnDisk,
     FileGone,  ///< It changed a file that is not there after the restart.
 };
-QString fateLabel(Fate fate); ///< For people.
 
 /// How one disk state came about: the fate of each operation before the cut. A plain value.
 struct Story

@@ -93,12 +93,6 @@ bool isStoredTraffic(const QJsonValue &experiment)
     return experiment[u"workload"].toString() == u"traffic";
 }
 
-qint64 plannedRequestCount(const QJsonValue &experiment)
-{
-    const qint64 senders = experiment[u"sharedRequest"].toBool() ? 1 : experiment[u"clients"].toInt(1);
-    return senders * experiment[u"requestsEach"].toInt(1);
-}
-
 /// The fields that describe an outcome at one time.
 struct StoredOutcomeKeys
 {
@@ -107,7 +101,8 @@ struct StoredOutcomeKeys
 
 /// "Once, no record" was stored as "half". The counts tell them apart: without a duplicate, a full count means that every request
 /// has each of its effects.
-void restoreOnceNoRecord(QJsonObject &outcome, const StoredOutcomeKeys &keys, const QJsonValue &experiment, qint64 earlierJobs)
+void restoreOnceNoRecord(QJsonObject &outcome, const StoredOutcomeKeys &keys, const QJsonValue &experiment,
+                         const RunUpgrade::Totals &totals)
 {
     const auto [records, retryRecords] = storedStepCounts(
         experiment, {u"insert-record", u"reserve-record", u"finish-record", u"keep-in-cache"});
@@ -115,38 +110,32 @@ void restoreOnceNoRecord(QJsonObject &outcome, const StoredOutcomeKeys &keys, co
         return;
     const auto [items, retryItems] = storedStepCounts(experiment, {u"insert-job", u"insert-job-with-key", u"set-value"});
     const qint64 jobsEach = std::max({qint64(1), items, retryItems});
-    const qint64 jobs = outcome.value(keys.counts)[u"jobs"].toInt() - earlierJobs;
+    const qint64 jobs = outcome.value(keys.counts)[u"jobs"].toInt() - totals.earlierJobs;
     const QJsonValue mails = outcome.value(keys.mails), charges = outcome.value(keys.charges);
-    // Traffic can stop at any time, so its requests are counted by their effects.
-    const qint64 requests = isStoredTraffic(experiment) ? std::max({jobs / jobsEach, mails.toInteger(), charges.toInteger()})
-                                                        : plannedRequestCount(experiment);
-    if (jobs % jobsEach == 0 && jobs / jobsEach == requests && mails.toInteger(requests) >= requests &&
-        charges.toInteger(requests) >= requests)
+    const qint64 requests = totals.requests;
+    if (jobs == requests * jobsEach && mails.toInteger(requests) >= requests && charges.toInteger(requests) >= requests)
         outcome[keys.verdict] = QStringLiteral("once-no-record");
 }
 
 /// Before version 5, an outcome did not store what keeps a harmless result from being safe.
-void restoreMissingEvidence(QJsonObject &outcome, QStringView finalCounts, const QJsonValue &experiment)
+void restoreMissingEvidence(QJsonObject &outcome, const QJsonValue &experiment, qint64 requests)
 {
     if (outcome.contains(u"missingEvidence") || !outcome.value(u"verdict").toString().startsWith(u"once"))
         return;
-    const bool isTraffic = isStoredTraffic(experiment);
-    const qint64 requests = isTraffic ? outcome.value(finalCounts)[u"records"].toInt() : plannedRequestCount(experiment);
     const QString reply = outcome.value(u"lastReply")[u"kind"].toString(QStringLiteral("NEW"));
     const bool isAnswered = outcome.contains(u"lastReply") && (reply == u"NEW" || reply == u"REPLAY");
     if (outcome.value(u"mails").toInteger(requests) < requests)
         outcome[u"missingEvidence"] = QStringLiteral("pending");
-    else if (!isTraffic && !isAnswered)
+    else if (!isStoredTraffic(experiment) && !isAnswered)
         outcome[u"missingEvidence"] = QStringLiteral("unanswered");
 }
 
-QJsonObject upgradedCutOutcome(QJsonObject outcome, const QJsonValue &experiment, qint64 earlierJobs)
+QJsonObject upgradedCutOutcome(QJsonObject outcome, const QJsonValue &experiment, const RunUpgrade::Totals &totals)
 {
     const QStringView finalCounts = outcome.contains(u"afterRetry") ? u"afterRetry" : u"afterKill";
-    restoreOnceNoRecord(outcome, {u"verdictAfterKill", u"afterKill", u"mailsAfterKill", u"chargesAfterKill"}, experiment,
-                        earlierJobs);
-    restoreOnceNoRecord(outcome, {u"verdict", finalCounts, u"mails", u"charges"}, experiment, earlierJobs);
-    restoreMissingEvidence(outcome, finalCounts, experiment);
+    restoreOnceNoRecord(outcome, {u"verdictAfterKill", u"afterKill", u"mailsAfterKill", u"chargesAfterKill"}, experiment, totals);
+    restoreOnceNoRecord(outcome, {u"verdict", finalCounts, u"mails", u"charges"}, experiment, totals);
+    restoreMissingEvidence(outcome, experiment, totals.requests);
     return outcome;
 }
 
@@ -158,6 +147,10 @@ RunUpgrade::RunUpgrade(QJsonObject run, int version) : m_run(std::move(run)), m_
         return;
     removeCountedClock(m_run);
     moveEarlierPowerCutToCaption(m_run);
+    const QJsonValue experiment = m_run.value(u"experiment");
+    const qint64 senders = experiment[u"sharedRequest"].toBool() ? 1 : experiment[u"clients"].toInt(1);
+    m_isTraffic = isStoredTraffic(experiment);
+    m_totals.requests = m_isTraffic ? 0 : senders * experiment[u"requestsEach"].toInt(1);
 }
 
 QJsonValue RunUpgrade::event(const QJsonValue &stored)
@@ -166,14 +159,16 @@ QJsonValue RunUpgrade::event(const QJsonValue &stored)
         return stored;
     QJsonObject event = stored.toObject();
     if (!event.contains(u"kind")) // The start of the run, which is the default kind.
-        m_earlierJobs = stored[u"changes"][u"rows"][u"counts"][u"jobs"].toInt();
+        m_totals.earlierJobs = stored[u"changes"][u"rows"][u"counts"][u"jobs"].toInt();
+    else if (m_isTraffic && stored[u"kind"].toString() == u"request-sent" && stored[u"tryNo"].toInt() == 1)
+        ++m_totals.requests;
     QJsonObject cut = event.value(u"cut").toObject();
     QJsonArray outcomes = cut.value(u"outcomes").toArray();
     if (outcomes.isEmpty())
         return stored;
     for (auto outcome : outcomes) {
         if (outcome.isObject())
-            outcome = upgradedCutOutcome(outcome.toObject(), m_run.value(u"experiment"), m_earlierJobs);
+            outcome = upgradedCutOutcome(outcome.toObject(), m_run.value(u"experiment"), m_totals);
     }
     cut[u"outcomes"] = outcomes;
     event[u"cut"] = cut;

@@ -10,6 +10,12 @@ namespace retrylab {
 class RunUpgrade
 {
 public:
+    struct Totals
+    {
+        qint64 earlierJobs = 0; ///< In the lab file when the run started.
+        qint64 requests = 0;    ///< In traffic, those sent so far.
+    };
+
     /// `run` is an entry of "runs" in a file of this version.
     RunUpgrade(QJsonObject run, int version);
 
@@ -20,7 +26,8 @@ public:
 private:
     QJsonObject m_run;
     bool m_isCurrent;
-    qint64 m_earlierJobs = 0; ///< In the lab file when the run started.
+    bool m_isTraffic = false;
+    Totals m_totals;
 };
 
 } // namespace retrylab

@@ -60,6 +60,12 @@ private Q_SLOTS:
         traffic.trafficRequests = traffic.cutAfterRequests = 4;
         QTest::newRow("traffic") << traffic << QByteArray(R"("once-no-record")");
 
+        Experiment partlyKilled = traffic;
+        partlyKilled.design = *findDesign(u"one-commit");
+        partlyKilled.fault.place = FaultPlace::anywhere();
+        partlyKilled.fault.setCutsPower(false);
+        QTest::newRow("missed kill points") << partlyKilled << QByteArray(R"("missingEvidence")");
+
         Experiment unanswered = cutAt(u"one-commit", "before-reply");
         unanswered.policy.tries = 1;
         QTest::newRow("unanswered") << unanswered << QByteArray(R"("missingEvidence":"unanswered")");
