@@ -60,12 +60,6 @@ private Q_SLOTS:
         traffic.trafficRequests = traffic.cutAfterRequests = 4;
         QTest::newRow("traffic") << traffic << QByteArray(R"("once-no-record")");
 
-        Experiment partlyKilled = traffic;
-        partlyKilled.design = *findDesign(u"one-commit");
-        partlyKilled.fault.place = FaultPlace::anywhere();
-        partlyKilled.fault.setCutsPower(false);
-        QTest::newRow("missed kill points") << partlyKilled << QByteArray(R"("missingEvidence")");
-
         Experiment unanswered = cutAt(u"one-commit", "before-reply");
         unanswered.policy.tries = 1;
         QTest::newRow("unanswered") << unanswered << QByteArray(R"("missingEvidence":"unanswered")");
@@ -88,6 +82,26 @@ private Q_SLOTS:
         const auto read = runsFromJson(old.toUtf8(), kVersionOfRelease13);
         QVERIFY(read);
         QCOMPARE(verdictsOf(read->constFirst().recording), verdictsOf(run));
+    }
+
+    void noOutcomeOfAnOldRunIsSafeIfKillPointsWereMissed()
+    {
+        Experiment traffic = LabTest::experiment(u"one-commit");
+        traffic.file = {Journal::Wal, Synchronous::Normal};
+        traffic.fault.place = FaultPlace::anywhere();
+        traffic.workload = ClientWorkload::Traffic;
+        traffic.trafficRequests = traffic.cutAfterRequests = 4;
+        QString old = QString::fromUtf8(jsonOfRun(recordingOf(traffic)));
+        old.remove(QRegularExpression(R"("missingEvidence":"[a-z-]+",)"));
+        const auto read = runsFromJson(old.toUtf8(), kVersionOfRelease13);
+        QVERIFY(read);
+        const Moment end = endOf(read->constFirst().recording);
+        QList<CutOutcome> others = cutOutcomesOf(end);
+        others.removeAt(end.cut()->shown);
+        others.removeIf([](const CutOutcome &outcome) { return outcome.result.verdict != Verdict::Once; });
+        QVERIFY(!others.isEmpty());
+        for (const CutOutcome &outcome : std::as_const(others))
+            QCOMPARE(outcome.result.detail.qualifier, Qualifier::PartlyTested);
     }
 
     void aListedOutcomeKeepsItsNumberOfCopies()
