@@ -13,7 +13,7 @@ constexpr int kFirstFormatWithMistakes = 3, kFirstFormatWithPlay = 4;
 /// A solution listed only the fields that differ from the task's run.
 QJsonObject solutionAsRun(QJsonObject solution, const QJsonValue &runId, const QJsonArray &runs)
 {
-    for (const QJsonValue &value : runs) {
+    for (const QJsonValue value : runs) {
         const QJsonObject run = value.toObject();
         if (run.value(u"id") != runId)
             continue;
