@@ -197,7 +197,7 @@ QString sourcePathOf(const ProgramCommand &command)
         words.removeFirst();
     const auto source = std::ranges::find_if(words, [](const QString &word) {
         const auto bytes = readSourceBytes(word);
-        return bytes && textOf(*bytes);
+        return bytes && (textOf(*bytes) || !bytes->contains('\0')); // The editor reports another encoding.
     });
     return source == words.end() ? QString() : QFileInfo(*source).absoluteFilePath();
 }

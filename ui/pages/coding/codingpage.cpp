@@ -376,7 +376,8 @@ void CodingPage::testOwnProgram()
 {
     if (!m_state->command)
         return abandonTest(m_state->command.error());
-    if (const std::optional<Error> unsaved = source() ? source()->file().error() : std::nullopt)
+    const bool isInEditor = source() && source()->file().isLoaded();
+    if (const std::optional<Error> unsaved = isInEditor ? source()->file().error() : std::nullopt)
         return abandonTest(*unsaved);
     m_state->testedCode = m_ownSource->editor().code();
     m_runner->run([command = *m_state->command, cutsPower = m_command->cutsPower()](const TestObserver &observer) {

@@ -340,6 +340,20 @@ private Q_SLOTS:
         QCOMPARE(SourceFile::ofCourse().versions.list().value(0).bytes, "mine\n");
     }
 
+    void anOwnProgramInAnotherEncodingRunsUnchanged()
+    {
+        const QByteArray code = "# coding: latin-1\n# caf\xe9\n" + starterCode().toLatin1();
+        const QString source = m_folder->filePath("latin.py");
+        QVERIFY(writeWhole(source, code));
+        testCommandText("python3 -S " + source);
+        QTRY_COMPARE(status(ProgramCheck::NewRequest), "✓ passed");
+        const auto *shown = find<QWidget>("ownSource")->findChild<QLabel *>("sourceNotice");
+        QVERIFY2(shown->isVisible() && shown->text().contains("Save it again with UTF-8"), qPrintable(shown->text()));
+        keepPicture("encoding");
+        m_page.reset();
+        QCOMPARE(*readSourceBytes(source), code);
+    }
+
     void textBeforeTheLoadIsNeverSaved()
     {
         const SourceFile file = SourceFile::at(m_folder->filePath("mine.py"));
