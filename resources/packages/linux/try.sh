@@ -45,6 +45,12 @@ for offset in $((size / 2)) $((size - 4)); do
 done
 try_experiment
 try_exit_codes
+: >"$stage/XXXXXX.py"
+(cd "$stage" && python3 -m zipfile -c names.zip XXXXXX.py)
+LC_ALL=C sed 's/XXXXXX/\xb1\xe8\xb9\xce\xbc\xf6/g' "$stage/names.zip" >"$root/tmp/names.zip"
+for name in 김민수 ▒Φ╣╬╝÷; do # The same bytes in CP949 and CP437.
+    start grade /tmp/names.zip 2>&1 | grep -qF "$name" || fail "the package's ICU cannot decode the file name $name"
+done
 [ "$(ls "$unpacked")" = "$version" ] || fail "the user's cache does not contain exactly this version"
 start_screen "$stage"
 platform=xcb start window --lang ko --picture /tmp/window.png || fail "the window exited with an error"
