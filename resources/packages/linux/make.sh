@@ -44,9 +44,11 @@ icu=$(echo "$tree"/lib/libicudata.so.*)
 version=${icu##*.so.}
 objcopy -O binary --only-section=.rodata "$icu" "$stage/icudt${version}l.dat"
 icupkg -l "$stage/icudt${version}l.dat" | grep -vE "$(cat resources/packages/linux/icu-kept)" >"$stage/icu-left-out.txt"
-icupkg -r "$stage/icu-left-out.txt" "$stage/icudt${version}l.dat" "$stage/icu.dat"
+kept=$stage/icu-kept/icudt${version}l.dat # icupkg names each item after the file, and ICU looks for this name.
+mkdir -p "$stage/icu-kept"
+icupkg -r "$stage/icu-left-out.txt" "$stage/icudt${version}l.dat" "$kept"
 printf '.section .rodata\n.balign 16\n.global icudt%s_dat\n.type icudt%s_dat, @object\nicudt%s_dat: .incbin "%s"\n.size icudt%s_dat, .-icudt%s_dat\n' \
-    "$version" "$version" "$version" "$stage/icu.dat" "$version" "$version" >"$stage/icu.S"
+    "$version" "$version" "$version" "$kept" "$version" "$version" >"$stage/icu.S"
 gcc -shared -nostdlib -Wl,-soname,"libicudata.so.$version" -o "$icu" "$stage/icu.S"
 
 strip --strip-unneeded "$tree"/bin/* "$tree"/lib/* "$tree"/plugins/*/*
