@@ -41,14 +41,22 @@ QString decodeFileName(const QByteArray &name, NameEncoding encoding)
 
 QString nameEncodingId(NameEncoding encoding)
 {
-    return encoding == NameEncoding::Cp949 ? u"cp949"_s : encoding == NameEncoding::Cp437 ? u"cp437"_s : u"latin1"_s;
+    switch (encoding) {
+    case NameEncoding::Cp949: return u"cp949"_s;
+    case NameEncoding::Cp437: return u"cp437"_s;
+    case NameEncoding::Latin1: return u"latin1"_s;
+    }
+    return {};
 }
 
 QString nameEncodingTitle(NameEncoding encoding)
 {
-    return encoding == NameEncoding::Cp949   ? LessonText::tr("Korean (CP949)")
-           : encoding == NameEncoding::Cp437 ? LessonText::tr("Western (CP437)")
-                                             : LessonText::tr("Western (Latin-1)");
+    switch (encoding) {
+    case NameEncoding::Cp949: return LessonText::tr("Korean (CP949)");
+    case NameEncoding::Cp437: return LessonText::tr("Western (CP437)");
+    case NameEncoding::Latin1: return LessonText::tr("Western (Latin-1)");
+    }
+    return {};
 }
 
 QString decodePath(const QByteArray &path, NameEncoding encoding)
