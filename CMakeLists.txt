@@ -57,6 +57,10 @@ endif()
 if(RETRYLAB_SANITIZE)
     add_compile_options(-fsanitize=${RETRYLAB_SANITIZE} -fno-omit-frame-pointer)
     add_link_options(-fsanitize=${RETRYLAB_SANITIZE})
+    if(RETRYLAB_SANITIZE MATCHES address AND CMAKE_SYSTEM_NAME STREQUAL Linux)
+        # Check for leaks before Qt is unloaded. A QThread that is still exiting after that can no longer free its data.
+        string(APPEND CMAKE_EXE_LINKER_FLAGS " -Wl,-fini=__lsan_do_leak_check")
+    endif()
 endif()
 
 # Every source starts with the assertion macros. GCC uses a precompiled header only if it is included first, and CMake puts it

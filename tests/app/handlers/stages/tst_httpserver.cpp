@@ -166,7 +166,8 @@ private Q_SLOTS:
             qInfo().noquote() << serverLog();
         killServer();
         resume();
-        QTRY_COMPARE(sessions(), 0);
+        // QTRY_COMPARE would count again, and could see a connection that a killed worker had only just opened.
+        QVERIFY(QTest::qWaitFor([this] { return sessions() == 0; }, waitLimitMs()));
         m_database.query("DROP SCHEMA public CASCADE; CREATE SCHEMA public; ALTER ROLE test RESET ALL");
         m_database.query("DROP DATABASE IF EXISTS other");
         m_url.clear();
