@@ -1,6 +1,7 @@
 #include "handlers/checks/programattack.h"
 
 #include "handlers/checks/checkrunner.h"
+#include "handlers/tracing/shiftedclock.h"
 #include "support/base/logging.h"
 #include "support/platform/startfailure.h"
 
@@ -439,6 +440,7 @@ ProgramReport testWithService(const ProgramAttackOptions &options, ProgramLaunch
     ProgramReport report(*options.assignment);
     if (const auto ready = launch.installRunner(runnerFolder, options.stop); ready) {
         options.assignment->adapt(launch);
+        launch.startClockAt(serviceTestStart());
         report = ProgramChecker(options, launch, TracerKind::Python, {}).run();
     } else {
         report.error = ready.error();

@@ -1,8 +1,8 @@
 #include "handlers/checks/warningsearch.h"
 
 #include "handlers/checks/textvariants.h"
+#include "handlers/tracing/shiftedclock.h"
 
-#include <QDateTime>
 #include <QRegularExpression>
 
 #include <algorithm>
@@ -62,13 +62,13 @@ bool isJoinedKey(const QString &key, const Request &request)
     return !request.rid.isEmpty() && request.scope.contains(u':') && key.contains(joined);
 }
 
-/// Whether the key's only number is the current Unix time, in any unit.
+/// Whether the key's only number is the program's Unix time, in any unit.
 bool isTimestampKey(QString key, const ServiceCall &call)
 {
     constexpr qint64 kSlackSeconds = 7LL * 24 * 3600;
     static const QRegularExpression timestamp(uR"(^\D*(\d{10})\d*(\.\d+)?\D*$)"_s);
     const auto match = timestamp.match(key.remove(call.scope).remove(call.payload));
-    return match.hasMatch() && std::abs(match.captured(1).toLongLong() - QDateTime::currentSecsSinceEpoch()) < kSlackSeconds;
+    return match.hasMatch() && std::abs(match.captured(1).toLongLong() - serviceTestStart().toSecsSinceEpoch()) < kSlackSeconds;
 }
 
 void addCallWarnings(const QList<Exchange> &exchanges, WarningSet &warnings)

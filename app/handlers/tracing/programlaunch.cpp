@@ -145,8 +145,7 @@ Result<ProgramLaunch> ProgramLaunch::prepare(const ProgramCommand &command)
     if (QFile file(command.argv.constFirst()); !file.open(QIODevice::ReadOnly) && !machineFailureIn(file.errorString()).isEmpty())
         return Error{ErrorCode::CannotStart, file.fileName(), file.errorString()};
     ProgramLaunch launch;
-    // Close to the real time, which files are stamped with, but always at the same point of a minute.
-    launch.m_epochUs = QDateTime::currentSecsSinceEpoch() / 60 * 60'000'000 + 123'456;
+    launch.startClockAt(QDateTime::currentDateTimeUtc()); // Files are stamped with the real time.
     const QDir directory(command.directory.isEmpty() ? QDir::currentPath() : command.directory);
     launch.m_sourceFolders << directory.absolutePath();
     QStringList &argv = launch.m_argv = withPythonNamed(command.argv);
@@ -304,6 +303,11 @@ Result<QList<SkippedStatement>> ProgramLaunch::skippedStatements() const
 void ProgramLaunch::callFunctionsWith(const QString &service)
 {
     m_runnerRequest = QStringList{u"assignment"_s, m_runnerRequest.value(1), service};
+}
+
+void ProgramLaunch::startClockAt(const QDateTime &time)
+{
+    m_epochUs = time.toSecsSinceEpoch() / 60 * 60'000'000 + 123'456;
 }
 
 TracedCommand ProgramLaunch::commandFor(TracerKind tracer, const QStringList &arguments) const

@@ -5,6 +5,8 @@
 #include "handlers/tracing/skippedstatement.h"
 #include "handlers/tracing/tracedcommand.h"
 
+#include <QDateTime>
+
 namespace retrylab {
 
 /// How to start a user's program under each tracer, in any working directory.
@@ -28,6 +30,8 @@ public:
     /// After installRunner(), makes the runner call a function of the script, with this function of the module `services`. The
     /// arguments of commandFor() then begin with the script's function and the options in runner/assignment.py.
     void callFunctionsWith(const QString &service);
+    /// The Python runner's clock starts in this minute, always at the same point of it. The default is the time of prepare().
+    void startClockAt(const QDateTime &time);
     /// Fills in the tracer, the arguments, the sandbox and the environment.
     TracedCommand commandFor(TracerKind tracer, const QStringList &arguments) const;
     /// The folders whose files the program may open by a relative path.

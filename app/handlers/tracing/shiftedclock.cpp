@@ -1,5 +1,7 @@
 #include "handlers/tracing/shiftedclock.h"
 
+#include <QTimeZone>
+
 #include <new>
 #include <utility>
 
@@ -47,6 +49,12 @@ bool isGoExecutable(const QString &path)
 }
 
 } // namespace
+
+QDateTime serviceTestStart()
+{
+    const int year = QDateTime::currentDateTimeUtc().date().addDays(1).year();
+    return QDateTime(QDate(year, 12, 31), QTime(23, 5), QTimeZone::utc());
+}
 
 QStringList ShiftedClock::preloadEnvironment(const QString &otherLibraries)
 {

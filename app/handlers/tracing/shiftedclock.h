@@ -1,5 +1,6 @@
 #pragma once
 
+#include <QDateTime>
 #include <QFile>
 #include <QStringList>
 
@@ -33,5 +34,10 @@ private:
     std::atomic<qint64> m_ownOffset = 0;
     std::atomic<qint64> *m_offset = &m_ownOffset; ///< Or the mapping of m_offsetFile.
 };
+
+/// Where the clock starts when an assignment with a service is tested: at 23:05 UTC on the next 31 December. Whenever the test
+/// runs, a prompt retry then has the same hour, and a retry an hour later has another date. The start is never earlier than the
+/// time stamps of the program's files, so a lock file can expire.
+QDateTime serviceTestStart();
 
 } // namespace retrylab

@@ -212,8 +212,44 @@ private Q_SLOTS:
             const QString code = editedSolution(ProgramStage::Payment, {"repr((scope, rid))", key});
             return testOneCheck(code, ProgramStage::Payment, "timeout", true).resultOf(ProgramCheck::ChargeTimeout).status;
         };
-        QCOMPARE(statusWithKey("(scope, rid, __import__('time').time() // 43200)"), CheckResult::Status::Failed);
+        QCOMPARE(statusWithKey("(scope, rid, __import__('time').monotonic() // 43200)"), CheckResult::Status::Failed);
         QCOMPARE(statusWithKey("__import__('time').time() and (scope, rid)"), CheckResult::Status::Passed);
+    }
+
+    void aKeyWithTheDateFailsAtAnyTime_data()
+    {
+        QTest::addColumn<QString>("format");
+        QTest::newRow("day") << "%d";
+        QTest::newRow("month") << "%m";
+        QTest::newRow("year") << "%Y";
+    }
+    SLOW void aKeyWithTheDateFailsAtAnyTime()
+    {
+        QFETCH(QString, format);
+        const QString date = "__import__('time').strftime('" + format + "')";
+        const QString outbox = editedSolution(ProgramStage::Outbox, {"key=row_id", "key=(row_id, " + date + ")"});
+        QCOMPARE(failureIds(testOneCheck(outbox, ProgramStage::Outbox, "relay-kill")), "relay-kill duplicate-effect");
+        const QString payment = editedSolution(ProgramStage::Payment,
+                                               chargingUnderLock({"repr((scope, rid))", "(scope, rid, " + date + ")"}));
+        QCOMPARE(failureIds(testOneCheck(payment, ProgramStage::Payment, "kill")), "kill duplicate-effect");
+    }
+
+    /// The system stamps the lock file with the real time, which the program compares with its simulated clock.
+    SLOW void aLockFileOfAKilledRelayExpires()
+    {
+        const QString code = editedSolution(ProgramStage::Outbox, {"def relay(", "def send_emails("}) + R"(
+
+def relay(path):
+    import os, time
+    lock = path + ".lock"
+    if os.path.exists(lock) and time.time() - os.path.getctime(lock) < 600:
+        return
+    open(lock, "w").close()
+    send_emails(path)
+    os.remove(lock)
+)";
+        const ProgramReport report = testOneCheck(code, ProgramStage::Outbox, "relay-kill");
+        QVERIFY2(report.resultOf(ProgramCheck::RelayCrash).status == CheckResult::Status::Passed, qPrintable(problemsOf(report)));
     }
 
     SLOW void jobsWithEqualPayloadsAreToldApartByTheirKeys()
