@@ -2,6 +2,7 @@
 
 #include "support/files/atomicwrite.h"
 #include "support/files/sqliteheader.h"
+#include "support/upgrades/databaseupgrade.h"
 
 #include <QSqlError>
 #include <QUuid>
@@ -21,18 +22,12 @@ QString requestsTable(const QString &name, bool recordKey)
         .arg(name, recordKey ? QStringLiteral(", PRIMARY KEY(scope, rid)") : QString());
 }
 
-QString formatMark()
-{
-    return QStringLiteral("PRAGMA user_version=%1").arg(LabFile::formatVersion);
-}
-
 QString jobsTable(const QString &name, bool jobKey)
 {
     return QStringLiteral("CREATE TABLE %1(id INTEGER PRIMARY KEY, payload TEXT NOT NULL%2)")
         .arg(name, jobKey ? QStringLiteral(", scope TEXT, rid TEXT, UNIQUE(scope, rid)") : QString());
 }
 
-/// An older lab file has none.
 QString outboxTable()
 {
     return QStringLiteral("CREATE TABLE IF NOT EXISTS outbox(id INTEGER PRIMARY KEY, recipient TEXT NOT NULL, "
@@ -311,7 +306,7 @@ Result<LabFile::State> LabFile::state() const
     const auto jobKeys = version ? hasJobKeys() : version.error();
     if (!jobKeys)
         return jobKeys.error();
-    return State{{index->isValid(), *jobKeys}, *version == formatVersion};
+    return State{{index->isValid(), *jobKeys}, *version == formatVersion ? QStringList() : labFileUpgrade(index->isValid())};
 }
 
 /// A plain PRAGMA is several times faster than its table-valued function.
@@ -333,7 +328,7 @@ Result<> LabFile::reset(TableKeys keys)
     const auto now = state();
     if (!now)
         return now.error();
-    QStringList statements;
+    QStringList statements = now->upgrade;
     const auto empty = [&statements](const QString &name, bool isReady, const QString &anew) {
         if (isReady)
             statements << QStringLiteral("DELETE FROM ") + name;
@@ -342,11 +337,7 @@ Result<> LabFile::reset(TableKeys keys)
     };
     empty(QStringLiteral("jobs"), now->keys.job == keys.job, jobsTable(QStringLiteral("jobs"), keys.job));
     statements << outboxTable() << QStringLiteral("DELETE FROM outbox");
-    // That of an older format may have had a result that could not be NULL.
-    empty(QStringLiteral("requests"), now->keys.record == keys.record && now->isUpToDate,
-          requestsTable(QStringLiteral("requests"), keys.record));
-    if (!now->isUpToDate)
-        statements << formatMark();
+    empty(QStringLiteral("requests"), now->keys.record == keys.record, requestsTable(QStringLiteral("requests"), keys.record));
     return transact(statements);
 }
 
@@ -391,18 +382,16 @@ Result<> LabFile::setKeys(TableKeys keys)
     const auto now = state();
     if (!now)
         return now.error();
-    QStringList statements;
+    QStringList statements = now->upgrade;
     const auto rebuild = [&statements](const QString &name, const QString &draft, const QString &anew, const QString &columns) {
         statements << anew << QStringLiteral("INSERT INTO %1(%2) SELECT %2 FROM %3 ORDER BY rowid").arg(draft, columns, name)
                    << QStringLiteral("DROP TABLE ") + name << QStringLiteral("ALTER TABLE %1 RENAME TO %2").arg(draft, name);
     };
     if (keys.job && !now->keys.job)
         rebuild(QStringLiteral("jobs"), QStringLiteral("jobs_new"), jobsTable(QStringLiteral("jobs_new"), true), QStringLiteral("id, payload"));
-    if (now->keys.record != keys.record || !now->isUpToDate)
+    if (now->keys.record != keys.record)
         rebuild(QStringLiteral("requests"), QStringLiteral("requests_new"), requestsTable(QStringLiteral("requests_new"), keys.record),
                 QStringLiteral("scope, rid, payload, result, stored_at"));
-    if (!now->isUpToDate)
-        statements << outboxTable() << formatMark();
     if (statements.isEmpty())
         return Done{};
     auto done = transact(statements);

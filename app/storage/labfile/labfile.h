@@ -22,8 +22,7 @@ class LabFile
 public:
     /// Marks a lab file in its header (sqlite.org/fileformat2.html#application_id): "RtLb".
     static constexpr quint32 applicationId = 0x52744c62;
-    /// 1: requests.result was NOT NULL. 2: a record may be in progress, which an older Retry Lab would take for job 0.
-    /// 3: there is an outbox. 4: jobs may carry the key of their request.
+    /// See labFileUpgrade() for the earlier versions.
     static constexpr quint32 formatVersion = 4;
 
     static Result<> inspect(const QString &path); ///< As inspectFile().
@@ -95,11 +94,11 @@ public:
 private:
     LabFile(const QString &path, const QString &connection, const FileSettings &settings);
 
-    /// What its tables have now, and whether its format is of today.
+    /// What its tables have now.
     struct State
     {
         TableKeys keys;
-        bool isUpToDate = false;
+        QStringList upgrade; ///< Empty if the file has the current version.
     };
     Result<State> state() const;
     Result<bool> hasJobKeys() const;

@@ -2,6 +2,7 @@
 
 #include "storage/labfile/diskfiles.h"
 #include "support/platform/nativepath.h"
+#include "support/upgrades/databaseupgrade.h"
 
 #include <QFileInfo>
 #include <QSqlError>
@@ -23,11 +24,6 @@ QVariant notNull(const QString &text)
     return text.isNull() ? QStringLiteral("") : text;
 }
 
-QString numbersTable()
-{
-    return QStringLiteral("CREATE TABLE IF NOT EXISTS numbers(id INTEGER PRIMARY KEY, key TEXT NOT NULL UNIQUE, result INTEGER NOT NULL)");
-}
-
 QStringList tables()
 {
     return {QStringLiteral("CREATE TABLE mails(id INTEGER PRIMARY KEY, number TEXT UNIQUE, recipient TEXT NOT NULL, "
@@ -35,7 +31,8 @@ QStringList tables()
             QStringLiteral("CREATE TABLE charges(id INTEGER PRIMARY KEY, key TEXT UNIQUE, reference TEXT NOT NULL, "
                            "refunded INTEGER NOT NULL DEFAULT 0, payload TEXT)"),
             // Few are, and each look asks which.
-            QStringLiteral("CREATE INDEX refunds ON charges(id) WHERE refunded"), numbersTable()};
+            QStringLiteral("CREATE INDEX refunds ON charges(id) WHERE refunded"),
+            QStringLiteral("CREATE TABLE numbers(id INTEGER PRIMARY KEY, key TEXT NOT NULL UNIQUE, result INTEGER NOT NULL)")};
 }
 
 } // namespace
@@ -85,8 +82,7 @@ Result<> OutsideFile::bringUpToDate()
 {
     if (isUpToDate())
         return Done{};
-    const auto migrated = transact({numbersTable(), QStringLiteral("ALTER TABLE charges ADD COLUMN payload TEXT"),
-                                    QStringLiteral("PRAGMA user_version=%1").arg(mark.formatVersion)});
+    const auto migrated = transact(servicesFileUpgrade());
     return migrated || isUpToDate() ? Result<>(Done{}) : migrated; // Another process may have been quicker.
 }
 
