@@ -159,8 +159,12 @@
         <translation>서비스 장애 때문에 강제 종료가 없어도 클라이언트는 결과를 받지 못합니다. 마지막 시도의 응답은 %1입니다.</translation>
     </message>
     <message>
-        <source>simulated power cut inside a commit</source>
-        <translation>커밋 도중 전원 차단(시뮬레이션)</translation>
+        <source>simulated power cut inside a commit, before file operation %1</source>
+        <translation>커밋 도중, 파일 연산 %1 직전에 전원 차단(시뮬레이션)</translation>
+    </message>
+    <message>
+        <source>request %1: %2</source>
+        <translation>%1번째 요청: %2</translation>
     </message>
     <message>
         <source>%1, with a WAL checkpoint after each commit</source>

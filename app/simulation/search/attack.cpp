@@ -96,10 +96,15 @@ QString messagesLabel(const Recording &recording)
     return AttackText::tr("message delayed");
 }
 
-QString powerCutLabel(const Experiment &experiment)
+QString powerCutLabel(const Recording &run)
 {
-    const QString cut = experiment.fault.place ? AttackText::tr("simulated power cut %1").arg(killLabel(experiment))
-                                               : AttackText::tr("simulated power cut inside a commit");
+    const Experiment &experiment = run.experiment;
+    const int fileOp = endOf(run).kill().value_or(Moment::Kill()).op;
+    QString cut = experiment.fault.place
+                      ? AttackText::tr("simulated power cut %1").arg(killLabel(experiment))
+                      : AttackText::tr("simulated power cut inside a commit, before file operation %1").arg(fileOp + 1);
+    if (const FaultTarget target = experiment.target(); target.kind == FaultTarget::Kind::OneRequest)
+        cut = AttackText::tr("request %1: %2").arg(target.request).arg(cut);
     return experiment.file.checkpointsEachCommit ? AttackText::tr("%1, with a WAL checkpoint after each commit").arg(cut) : cut;
 }
 
@@ -149,7 +154,7 @@ static QString injectedFaultLabel(const Weakness &weakness)
     case AttackKind::Race: return AttackText::tr("two concurrent requests");
     case AttackKind::RaceAndKill: return AttackText::tr("two concurrent requests, one kill");
     case AttackKind::Messages: return messagesLabel(weakness.shortest.recording);
-    case AttackKind::PowerCut: return powerCutLabel(weakness.shortest.recording.experiment);
+    case AttackKind::PowerCut: return powerCutLabel(weakness.shortest.recording);
     }
     return {};
 }

@@ -152,6 +152,24 @@ private Q_SLOTS:
         QVERIFY(attack(base, {.last = AttackKind::Kill, .powerCuts = true}).weaknesses.isEmpty());
     }
 
+    SLOW void differentCutsHaveDifferentLabels()
+    {
+        const auto labelsOf = [](QStringView design, const FileSettings &file) {
+            Experiment base = LabTest::experiment(design);
+            base.file = file;
+            QStringList labels;
+            for (const Weakness &one : attack(base, {.last = AttackKind::Kill, .powerCuts = true}).weaknesses)
+                labels << attackLabel(one);
+            return labels;
+        };
+        QStringList inTwoRequests = labelsOf(u"one-commit", {Journal::Wal, Synchronous::Off});
+        QVERIFY(!inTwoRequests.filter("request 2: ").isEmpty());
+        QCOMPARE(inTwoRequests.removeDuplicates(), 0);
+        QStringList inRelay = labelsOf(u"outbox", {Journal::Delete, Synchronous::Normal});
+        QVERIFY(inRelay.filter("inside a commit").size() > 1);
+        QCOMPARE(inRelay.removeDuplicates(), 0);
+    }
+
     /// The first attempt is delayed, so the second one commits.
     void cutsInsideTheCommitOfARetry()
     {
