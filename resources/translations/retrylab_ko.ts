@@ -164,7 +164,7 @@
     </message>
     <message>
         <source>request %1: %2</source>
-        <translation>%1번째 요청: %2</translation>
+        <translation>요청 %1: %2</translation>
     </message>
     <message>
         <source>%1, with a WAL checkpoint after each commit</source>
