@@ -68,8 +68,9 @@ private:
         if (!first.key || !second.key)
             return ProgramText::tr("A call had no idempotency key, so the service could not recognise the repeat.");
         if (first.key != second.key) {
+            const QString key = ProgramText::tr("key %1"); // shortKey() could hide the part that differs.
             return ProgramText::tr("The first call had %1, and the second had %2. The service took them for different requests.")
-                .arg(serviceKeyText(first.key), serviceKeyText(second.key));
+                .arg(key.arg(quotedText(*first.key)), key.arg(quotedText(*second.key)));
         }
         const auto call = std::ranges::find(m_calls, second.id, &ServiceCall::id);
         const ServiceCall firstCall = m_calls.value(std::ranges::find(m_calls, first.id, &ServiceCall::id) - m_calls.begin());

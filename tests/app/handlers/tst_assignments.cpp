@@ -234,6 +234,14 @@ private Q_SLOTS:
         QCOMPARE(failureIds(testOneCheck(payment, ProgramStage::Payment, "kill")), "kill duplicate-effect");
     }
 
+    SLOW void theFeedbackShowsHowTwoKeysDiffer()
+    {
+        const QString key = "(__import__('time').strftime('sent on %m-%d'), scope, rid)";
+        const QString code = editedSolution(ProgramStage::Payment, chargingUnderLock({"repr((scope, rid))", key}));
+        const QString explanation = failureExplanation(testOneCheck(code, ProgramStage::Payment, "kill").failures().value(0));
+        QVERIFY2(explanation.contains("sent on 12-31") && explanation.contains("sent on 01-01"), qPrintable(explanation));
+    }
+
     /// The system stamps the lock file with the real time, which the program compares with its simulated clock.
     SLOW void aLockFileOfAKilledRelayExpires()
     {
