@@ -27,7 +27,7 @@ else()
 endif()
 retrylab_source_group(retrylab-app export guarantees)
 retrylab_source_group(retrylab-app course handlers EXCLUDE ${excluded})
-retrylab_source_group(retrylab-app cli classroom)
+retrylab_source_group(retrylab-app advice cli classroom)
 retrylab_moc(retrylab-app course)
 target_precompile_headers(retrylab-app PRIVATE ${RETRYLAB_COMMON_HEADERS} ${RETRYLAB_FEATURE_HEADERS})
 

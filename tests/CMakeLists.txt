@@ -85,7 +85,7 @@ if(RETRYLAB_SANITIZED_SUITES_ONLY)
     list(TRANSFORM only REPLACE "^tst_([a-z0-9]+).*" "\\1")
 endif()
 retrylab_tests(retrylab-tests app ONLY ${only} LIBRARIES retrylab-app
-    GROUPS "simulation/engine" "simulation|storage|support" "model|narration|export" "course|classroom")
+    GROUPS "simulation/engine" "simulation|storage|support" "model|narration|export" "advice|course|classroom")
 if(NOT RETRYLAB_LINUX_SOURCES) # The window tests depend on Linux fonts, and the fuzzer and benchmarks on its system calls.
     return()
 endif()

@@ -3,6 +3,8 @@
 #include <QCoreApplication>
 #include <QStringList>
 
+#include <algorithm>
+
 namespace retrylab {
 
 namespace {
@@ -12,80 +14,128 @@ struct CauseText
     Q_DECLARE_TR_FUNCTIONS(Cause)
 };
 
-QString labelOfKind(CauseKind kind, bool isQueue)
+/// A cause names the effect that was made only if it has been repeated. Otherwise it names the one that is missing.
+QString crashBeforeRecord(const Cause &cause)
 {
-    switch (kind) {
-    case CauseKind::NoDeduplication: return CauseText::tr("no check for duplicates before the effect");
-    case CauseKind::NoRecordStored: return CauseText::tr("work committed without its record");
-    case CauseKind::RecordElsewhere: return CauseText::tr("a lookup in a place where the design stores no key");
-    case CauseKind::NewRequestId:
-        return isQueue ? CauseText::tr("a redelivery with a new message ID") : CauseText::tr("a retry with a new request ID");
-    case CauseKind::RecordDeleted: return CauseText::tr("a deleted or expired record");
-    case CauseKind::RecordLostInPowerCut: return CauseText::tr("a record lost in the power cut");
-    case CauseKind::RecordLostInCache: return CauseText::tr("a key lost from the cache");
-    case CauseKind::RecordInMemory: return CauseText::tr("keys looked up only in one process’s memory");
-    case CauseKind::Race: return CauseText::tr("a race condition");
-    case CauseKind::LeaseExpired: return CauseText::tr("a lease that expired while its holder was still running");
-    case CauseKind::CrashBeforeRecord: return CauseText::tr("a crash between an effect and its record");
-    case CauseKind::FailureBeforeRecord: return CauseText::tr("an error between an effect and its record");
-    case CauseKind::CrashAfterRecord: return CauseText::tr("a crash between the record and its effect");
-    case CauseKind::FailureAfterRecord: return CauseText::tr("an error between the record and its effect");
-    case CauseKind::RepliedEarly:
-        return isQueue ? CauseText::tr("an ack sent before the work was finished")
-                       : CauseText::tr("a reply sent before the work was finished");
-    case CauseKind::KeyStuck: return CauseText::tr("a reserved key that was never completed");
-    case CauseKind::CommitLost: return CauseText::tr("a commit lost in the power cut");
-    case CauseKind::Overwritten: return CauseText::tr("a late write of an older value");
-    case CauseKind::PayloadNotCompared: return CauseText::tr("a lookup that does not compare the payload");
-    case CauseKind::ServiceDown: return CauseText::tr("a record stored before the external call had succeeded");
-    case CauseKind::SkippedByDesign: return CauseText::tr("steps that skip an effect even without a fault");
-    case CauseKind::MessageIdReused:
-        return CauseText::tr("a message ID reused after the power cut, which the receiver took for a duplicate");
-    case CauseKind::Refunded: return CauseText::tr("a refund by reconciliation");
-    case CauseKind::EarlierRun:
-    case CauseKind::OtherProgram:
-    case CauseKind::Unknown: break;
+    if (cause.harm != Verdict::Duplicate)
+        return CauseText::tr("the worker crashed between an effect and its record");
+    switch (cause.effect) {
+    case Counted::Mails: return CauseText::tr("the worker crashed after sending the email but before saving its record");
+    case Counted::Charges: return CauseText::tr("the worker crashed after the charge but before saving its record");
+    case Counted::Jobs: break;
     }
-    return CauseText::tr("not identified");
+    return CauseText::tr("the worker crashed after committing the job but before saving its record");
 }
 
-/// Empty if the usual label fits a relay too.
-QString labelForRelay(CauseKind kind)
+QString premiseOfWorker(const Cause &cause, bool isQueue)
 {
-    switch (kind) {
-    case CauseKind::CrashBeforeRecord: return CauseText::tr("a crash between sending a message and marking it as sent");
-    case CauseKind::FailureBeforeRecord: return CauseText::tr("an error between sending a message and marking it as sent");
-    case CauseKind::CrashAfterRecord: return CauseText::tr("a crash between marking a message as sent and sending it");
-    case CauseKind::FailureAfterRecord: return CauseText::tr("a message marked as sent before sending it failed");
-    case CauseKind::RecordLostInPowerCut: return CauseText::tr("a message’s sent status lost in the power cut");
+    switch (cause.kind) {
+    case CauseKind::NoDeduplication: return CauseText::tr("nothing checked the ID before the effect");
+    case CauseKind::NoRecordStored: return CauseText::tr("the work had been committed without a record");
+    case CauseKind::RecordElsewhere: return CauseText::tr("the lookup searched a place where the key was never stored");
+    case CauseKind::NewRequestId:
+        return isQueue ? CauseText::tr("the redelivery had a different message ID")
+                       : CauseText::tr("the retry had a different request ID");
+    case CauseKind::RecordDeleted: return CauseText::tr("the record had expired or been deleted");
+    case CauseKind::RecordLostInPowerCut: return CauseText::tr("the effect survived the power cut but its record did not");
+    case CauseKind::RecordLostInCache: return CauseText::tr("the cache restarted and lost the key");
+    case CauseKind::RecordInMemory: return CauseText::tr("each worker looks for the key only in its own memory");
+    case CauseKind::Race: return CauseText::tr("one worker looked for the record before another had saved it");
+    case CauseKind::LeaseExpired:
+        return CauseText::tr("another worker took over an expired lease whose holder was still running");
+    case CauseKind::CrashBeforeRecord: return crashBeforeRecord(cause);
+    case CauseKind::FailureBeforeRecord: return CauseText::tr("an error stopped the worker between an effect and its record");
+    case CauseKind::CrashAfterRecord: return CauseText::tr("the worker crashed after saving the record but before the effect");
+    case CauseKind::FailureAfterRecord: return CauseText::tr("an error stopped the worker between the record and its effect");
+    case CauseKind::RepliedEarly:
+        return isQueue ? CauseText::tr("the worker sent the ack before it had finished the work")
+                       : CauseText::tr("the worker reported success before it had finished the work");
+    case CauseKind::KeyStuck: return CauseText::tr("the worker that reserved the key never completed it");
+    case CauseKind::CommitLost: return CauseText::tr("the power cut undid a commit");
+    case CauseKind::Overwritten: return CauseText::tr("an older write arrived late");
+    case CauseKind::PayloadNotCompared: return CauseText::tr("the lookup matched the ID without comparing the payload");
+    case CauseKind::ServiceDown: return CauseText::tr("the record was saved before the call to the service had succeeded");
+    case CauseKind::SkippedByDesign: return CauseText::tr("these steps skip an effect even without a fault");
+    case CauseKind::MessageIdReused: return CauseText::tr("the power cut freed a message ID that the receiver had already seen");
+    case CauseKind::Refunded: return CauseText::tr("reconciliation refunded the charge");
+    case CauseKind::EarlierRun:
+    case CauseKind::OtherProgram:
+    case CauseKind::Unknown: break; // These are never tested.
+    }
+    return {};
+}
+
+QString premiseOf(const Cause &cause, bool isQueue)
+{
+    switch (cause.byRelay ? cause.kind : CauseKind::Unknown) {
+    case CauseKind::CrashBeforeRecord:
+        return CauseText::tr("the relay crashed after sending the email but before marking it as sent");
+    case CauseKind::FailureBeforeRecord: return CauseText::tr("an error kept the relay from marking the email as sent");
+    case CauseKind::CrashAfterRecord:
+        return CauseText::tr("the relay crashed after marking the email as sent but before sending it");
+    case CauseKind::FailureAfterRecord:
+    case CauseKind::ServiceDown: return CauseText::tr("the relay marked the email as sent before sending had succeeded");
+    case CauseKind::RecordLostInPowerCut: return CauseText::tr("the power cut undid the commit that marked the email as sent");
+    case CauseKind::Race: return CauseText::tr("two relays picked the message before either had marked it as sent");
+    default: return premiseOfWorker(cause, isQueue);
+    }
+}
+
+QString repetitionOf(Counted effect)
+{
+    switch (effect) {
+    case Counted::Mails: return CauseText::tr("the email was sent again");
+    case Counted::Charges: return CauseText::tr("the charge was made again");
+    case Counted::Jobs: break;
+    }
+    return CauseText::tr("the job was inserted again");
+}
+
+QString lossOf(const Cause &cause, bool isQueue)
+{
+    const bool followsRecord = cause.kind == CauseKind::CrashAfterRecord || cause.kind == CauseKind::FailureAfterRecord;
+    if (cause.kind == CauseKind::Overwritten)
+        return CauseText::tr("it replaced the newer value");
+    if (followsRecord && !cause.byRelay && cause.check > cause.fault)
+        return isQueue ? CauseText::tr("the redelivery skipped the work") : CauseText::tr("the retry skipped the work");
+    switch (cause.effect) {
+    case Counted::Mails: return CauseText::tr("the email is missing");
+    case Counted::Charges: return CauseText::tr("the charge is missing");
+    case Counted::Jobs: break;
+    }
+    return CauseText::tr("the job is missing");
+}
+
+/// Empty if the headline says all of it.
+QString consequenceOf(const Cause &cause, bool isQueue)
+{
+    switch (cause.harm) {
+    case Verdict::Duplicate: return repetitionOf(cause.effect);
+    case Verdict::ReusedId: return CauseText::tr("a different payload was processed under the same ID");
+    case Verdict::Lost: return lossOf(cause, isQueue);
     default: return {};
     }
 }
 
-QString causeLabel(const CauseCount &cause, bool isQueue)
-{
-    const QString label = cause.byRelay ? labelForRelay(cause.kind) : QString();
-    return label.isEmpty() ? labelOfKind(cause.kind, isQueue) : label;
-}
-
 } // namespace
 
-QString causeList(const QList<CauseCount> &counts, bool isQueue)
+QString causeClause(const QList<Cause> &causes, bool isQueue)
 {
-    QStringList labels;
-    for (const CauseCount &one : counts)
-        labels << causeLabel(one, isQueue);
-    return labels.join(CauseText::tr("; "));
-}
-
-QString causeSentence(const QList<CauseCount> &counts, bool isQueue, const QString &request)
-{
-    if (counts.isEmpty())
-        return {};
-    const QString list = causeList(counts, isQueue);
-    if (request.isEmpty())
-        return (counts.size() == 1 ? CauseText::tr("Cause: %1.") : CauseText::tr("Causes: %1.")).arg(list);
-    return (counts.size() == 1 ? CauseText::tr("Cause for %1: %2.") : CauseText::tr("Causes for %1: %2.")).arg(request, list);
+    QStringList premises, consequences;
+    QList<std::pair<CauseKind, bool>> told;
+    for (const Cause &cause : causes) {
+        if (!told.contains(std::pair(cause.kind, cause.byRelay)))
+            premises << premiseOf(cause, isQueue);
+        told.append({cause.kind, cause.byRelay});
+        consequences << consequenceOf(cause, isQueue);
+    }
+    consequences.removeDuplicates();
+    QString premise = premises.value(0);
+    for (const QString &other : premises.mid(1))
+        premise = CauseText::tr("%1, and %2").arg(premise, other);
+    const bool hasOneConsequence = premises.size() == 1 && consequences.size() == 1 && !consequences.constFirst().isEmpty();
+    //: A cause and its consequence. Each is a whole clause.
+    return hasOneConsequence ? CauseText::tr("%1, so %2").arg(premise, consequences.constFirst()) : premise;
 }
 
 } // namespace retrylab

@@ -4,11 +4,8 @@
 
 namespace retrylab {
 
-// The causes must come from model/history/testedcauses.h.
-
-/// Noun phrases: "a race condition; a deleted record".
-QString causeList(const QList<CauseCount> &counts, bool isQueue);
-/// "Cause: …." or its plural, with the name of the request if one is given. Empty if there is no cause.
-QString causeSentence(const QList<CauseCount> &counts, bool isQueue, const QString &request = {});
+/// How the causes did their harm, as a clause in the current language: "the worker crashed …, so the job was stored again". They
+/// must come from model/history/testedcauses.h.
+QString causeClause(const QList<Cause> &causes, bool isQueue);
 
 } // namespace retrylab

@@ -18,6 +18,45 @@ QString forEffect(Counted what, const QString &job, const QString &email, const 
     return what == Counted::Jobs ? job : what == Counted::Mails ? email : charge;
 }
 
+QList<Counted> harmedEffects(const RequestAssessment &request, Verdict harm)
+{
+    if (!request.harms().contains(harm))
+        return {};
+    if (harm == Verdict::Lost)
+        return missingEffects(request.evidence);
+    QList<Counted> effects;
+    for (const Count &count : repeatedEffects(request.evidence))
+        effects << count.what;
+    return effects;
+}
+
+/// Whether a count of lost or duplicated requests would be taken for one of jobs.
+bool needsEffectNames(const Assessment &run)
+{
+    return std::ranges::any_of(run.requests(),
+                               [](const RequestAssessment &one) { return one.evidence.wantsMail || one.evidence.wantsCharge; });
+}
+
+/// "email lost in 3", or "3 lost" if there are only jobs.
+QStringList harmCounts(const Assessment &run, Verdict harm)
+{
+    const bool isLoss = harm == Verdict::Lost;
+    QStringList parts;
+    for (const Counted what : {Counted::Jobs, Counted::Mails, Counted::Charges}) {
+        const auto count = std::ranges::count_if(
+            run.requests(), [=](const RequestAssessment &one) { return harmedEffects(one, harm).contains(what); });
+        const QString text = isLoss ? forEffect(what, HarmText::tr("job lost in %1"), HarmText::tr("email lost in %1"),
+                                                HarmText::tr("charge lost in %1"))
+                                    : forEffect(what, HarmText::tr("job duplicated in %1"),
+                                                HarmText::tr("email duplicated in %1"), HarmText::tr("charge duplicated in %1"));
+        if (count > 0)
+            parts << text.arg(count);
+    }
+    if (parts.isEmpty() || !needsEffectNames(run))
+        return {(isLoss ? HarmText::tr("%1 lost") : HarmText::tr("%1 duplicated")).arg(run.harmCount(harm))};
+    return parts;
+}
+
 } // namespace
 
 int deletedByOtherProgram(const Assessment &run)
@@ -28,17 +67,21 @@ int deletedByOtherProgram(const Assessment &run)
 
 QStringList outcomeCounts(const Assessment &run)
 {
+    if (run.verdict() == Verdict::Corrupt)
+        return {};
     const int deleted = deletedByOtherProgram(run);
-    const std::pair<QString, int> counts[]{{HarmText::tr("%1 lost"), run.harmCount(Verdict::Lost)},
-                                           {HarmText::tr("%1 duplicated"), run.harmCount(Verdict::Duplicate)},
-                                           {HarmText::tr("%1 accepted with a reused ID"), run.harmCount(Verdict::ReusedId)},
+    const std::pair<QString, int> counts[]{{HarmText::tr("%1 accepted with a reused ID"), run.harmCount(Verdict::ReusedId)},
                                            {HarmText::tr("%1 half done"), run.harmCount(Verdict::Half)},
                                            {HarmText::tr("%1 deleted by another program"), deleted},
                                            {HarmText::tr("%1 not done"), run.count(Verdict::Nothing) - deleted},
                                            {HarmText::tr("%1 pending"), run.awaitingRelay()}};
     QStringList parts;
+    for (const Verdict harm : {Verdict::Lost, Verdict::Duplicate}) {
+        if (run.harmCount(harm) > 0)
+            parts << harmCounts(run, harm).join(QStringLiteral(", "));
+    }
     for (const auto &[text, count] : counts) {
-        if (count > 0 && run.verdict() != Verdict::Corrupt)
+        if (count > 0)
             parts << text.arg(count);
     }
     return parts;

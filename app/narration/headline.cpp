@@ -1,10 +1,7 @@
 #include "model/history/moment.h"
 #include "model/history/safety.h"
-#include "model/history/testedcauses.h"
-#include "narration/causetext.h"
 #include "narration/headlineparts.h"
 #include "narration/powercuttext.h"
-#include "narration/why.h"
 
 #include <algorithm>
 
@@ -57,78 +54,58 @@ Headline headlineOfProgress(const Moment &now)
     return {kind, HeadlineText::tr("So far: %1").arg(countsSoFar(now)), {}};
 }
 
-/// Enough to tell a request from the others of its run: "request-7 from client 2".
-QString nameAmongRequests(const Moment &now, const RequestAssessment &own)
+QString killLimitText(const Moment &now)
 {
-    constexpr qsizetype maxCharacters = 24;
-    const auto differsOnlyIn = [&](QString Request::*field) {
-        return std::ranges::any_of(now.assessment().requests(), [&](const RequestAssessment &other) {
-            const bool hasSameSender = other.client == own.client || now.experiment().sharedRequest;
-            return hasSameSender && other.request.rid == own.request.rid && other.request.*field != own.request.*field;
-        });
-    };
-    QString name = inOneLine(own.request.rid, maxCharacters);
-    if (differsOnlyIn(&Request::scope))
-        name = HeadlineText::tr("%1 in the scope %2").arg(name, inOneLine(own.request.scope, maxCharacters));
-    if (differsOnlyIn(&Request::payload))
-        name = HeadlineText::tr("%1 with the payload “%2”").arg(name, inOneLine(own.request.payload, maxCharacters));
-    if (!now.experiment().namesClients() || now.experiment().sharedRequest)
-        return name;
-    return (now.experiment().design.isQueue() ? HeadlineText::tr("%1 from queue %2") : HeadlineText::tr("%1 from client %2"))
-        .arg(name, QString::number(own.client + 1));
+    const Experiment &run = now.experiment();
+    if (!run.isTraffic() || now.totals().kills == 0 || run.fault.place.isAnywhere())
+        return {};
+    return run.fault.place ? HeadlineText::tr("Only one kill point is tested: %1.").arg(killLabel(run))
+                           : HeadlineText::tr("Only your own kills were tested.");
 }
 
-QString causeOfRequest(const Moment &now, int request)
+/// Why the traffic ended, if the user did not decide it.
+QString trafficLimitText(const Moment &end)
 {
-    const Assessment &run = now.assessment();
-    return causeSentence(countCauses(testedCauses(now, request)), now.experiment().design.isQueue(),
-                         run.requestCount() > 1 ? nameAmongRequests(now, run.at(request)) : QString());
+    if (!end.experiment().isTraffic() || !end.hasEnded() || end.error() || end.hasLostPower())
+        return {};
+    if (end.trafficStop() == Moment::TrafficStop::Automatic)
+        return HeadlineText::tr("The traffic stopped at the size limit of a saved run.");
+    return end.assessment().requestCount() == limits::trafficRequests.high
+               ? HeadlineText::tr("The traffic stopped at the limit of %L1 requests.").arg(limits::trafficRequests.high)
+               : QString();
 }
 
-/// Whether the harm has a tested cause that a run without a fault would not show.
-bool needsCrash(const Moment &end)
+QString limitsOf(const Judgement &judgement, const Moment &now)
 {
-    const QList<CauseCount> causes = testedCauseCounts(end);
-    return !causes.isEmpty() && std::ranges::count(causes, CauseKind::SkippedByDesign, &CauseCount::kind) == 0;
+    const FileSettings &file = now.experiment().file;
+    QStringList sentences{killLimitText(now), trafficLimitText(now)};
+    if (judgement.qualifier == Qualifier::Lucky && file.isDurable())
+        sentences << HeadlineText::tr("Another outcome of this cut does harm.");
+    if (judgement.qualifier == Qualifier::Lucky && !file.isDurable())
+        sentences << HeadlineText::tr("%1 is not durable in %2 mode, so a harmless cut gets no tick.")
+                         .arg(synchronousWord(file.synchronous), journalWord(file.journal));
+    if (!isBad(judgement.verdict))
+        sentences << HeadlineText::tr("A run tests only the faults and the interleaving that occurred in it.");
+    if (now.cut())
+        sentences << cutCoverageText(*now.cut());
+    if (now.interfered())
+        sentences << HeadlineText::tr("Another program changed the file, and its changes are counted too.");
+    return joinedSentences(sentences);
 }
 
-/// Every result of a power cut names its conditions, and says what the level has to do with it.
-Headline withCutConditions(Headline headline, const Moment &end)
+Headline withReason(Headline headline, const Moment &now, int request)
 {
-    if (!end.cut() || !end.hasEnded())
-        return headline;
-    if (!headline.detail.contains(cutSummary(end)))
-        headline.detail = joinedSentences({headline.detail, cutConditionsSentence(end)});
-    const FileSettings &file = end.experiment().file;
     if (!headline.verdict)
         return headline;
-    const Judgement judgement = withLuckOfCut(*headline.verdict, end);
-    headline.verdict = judgement;
-    if (judgement.qualifier == Qualifier::Lucky && survivesEveryOutcome(end))
-        headline.addNote(HeadlineText::tr("This cut was lucky: one at another point can do harm at %1.")
-                             .arg(synchronousWord(file.synchronous)));
-    else if (judgement.qualifier == Qualifier::Lucky && !headline.detail.contains(cutSummary(end)))
-        headline.addNote(HeadlineText::tr("This cut has a worse outcome than the one shown."));
-    if (file.isDurable() && isBad(judgement.verdict) && !end.cutResults().isRunExtended() && needsCrash(end))
-        headline.detail = joinedSentences(
-            {headline.detail, HeadlineText::tr("The level is durable, but that is not enough here.")});
+    headline.verdict = withLuckOfCut(*headline.verdict, now);
+    headline.limits = limitsOf(*headline.verdict, now);
+    headline.reason = reasonOf(now, request);
+    if (headline.detail.isEmpty())
+        headline.detail = reasonText(headline.reason, now);
     return headline;
 }
 
 } // namespace
-
-void Headline::markAsLucky(const QString &note)
-{
-    if (!verdict || verdictTone(*verdict) != VerdictTone::Good)
-        return;
-    verdict->qualifier = Qualifier::Lucky;
-    addNote(note);
-}
-
-void Headline::addNote(const QString &note)
-{
-    detail = kind == Kind::Ask ? note : joinedSentences({note, detail});
-}
 
 QString joinedSentences(QStringList sentences)
 {
@@ -148,7 +125,7 @@ Headline headlineOf(const Moment &now, int request)
         return headlineOfProblem(*error);
     const int count = now.assessment().requestCount();
     if (now.experiment().isTraffic() && (count > 0 || now.hasEnded()))
-        return withCutConditions(headlineOfTraffic(now), now);
+        return withReason(headlineOfTraffic(now), now, request);
     if (count == 0) {
         return {Headline::Kind::Ask,
                 now.experiment().design.isQueue() ? HeadlineText::tr("If a message gets no ack, is it safe to redeliver it?")
@@ -157,8 +134,7 @@ Headline headlineOf(const Moment &now, int request)
     }
     if (!now.hasEnded())
         return headlineOfProgress(now);
-    const QString cause = causeOfRequest(now, request >= 0 && request < count ? request : keyRequest(now));
-    return withCutConditions(headlineOfVerdict(now, cause), now);
+    return withReason(headlineOfVerdict(now), now, request);
 }
 
 } // namespace retrylab

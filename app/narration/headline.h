@@ -1,6 +1,7 @@
 #pragma once
 
 #include "model/events/event.h"
+#include "narration/reason.h"
 
 namespace retrylab {
 
@@ -39,8 +40,7 @@ bool offersCorruption(const Experiment &experiment);
 /// worker could give the answer away. After a power cut, the question comes just before that read, even if nobody will retry.
 std::optional<CrashQuestion> questionNow(const Moment &now, const Event &last);
 
-/// The current state in one short sentence, for a projector, and a second line. If it has a verdict, the second line holds the
-/// caveats without which the first can mislead, so every output must show both.
+/// The current state in a few words, for a projector, and one sentence about it. Every output shows both.
 struct Headline
 {
     enum class Kind {
@@ -52,20 +52,17 @@ struct Headline
     };
     Kind kind = Kind::Ask;
     QString text;
-    QString detail;                        ///< A second, smaller line; may be empty.
+    QString detail;                        ///< The sentence; may be empty.
     std::optional<Judgement> verdict = {}; ///< Never set for Kind::Ask and Kind::Progress.
+    RunReason reason = {};                 ///< Of a run's result: what `detail` says.
+    QString limits = {};                   ///< What the result does not show, for a tooltip.
     bool operator==(const Headline &) const = default;
 
     /// Both lines.
     QString whole() const { return detail.isEmpty() ? text : text + u' ' + detail; }
-    /// Puts a note about the page at the start of the second line. It replaces that line only for Kind::Ask.
-    void addNote(const QString &note);
-    /// Replaces a tick with a warning, and adds the note. It leaves any other headline as it is.
-    void markAsLucky(const QString &note);
 };
 
-/// The headline of a run in this state. Once it has ended, the second line has the tested cause of the harm to `request`, which
-/// is a number in the assessment, or -1 for keyRequest(). Traffic names the causes of all its requests instead.
+/// The headline of a run in this state. See reasonOf() for `request`.
 Headline headlineOf(const Moment &now, int request = -1);
 /// For a run that a problem with the machine has stopped.
 Headline headlineOfProblem(const Error &problem);

@@ -12,13 +12,9 @@ struct HeadlineText
     Q_DECLARE_TR_FUNCTIONS(Headline)
 };
 
-/// The second line starts with `cause`, which may be empty.
-Headline headlineOfVerdict(const Moment &now, const QString &cause);
+/// Both leave the sentence empty, unless something matters more than the reason.
+Headline headlineOfVerdict(const Moment &end);
 Headline headlineOfTraffic(const Moment &now);
-/// How many clients or requests reached the attempt limit without a result; empty if none did.
-QString gaveUpText(const Moment &now);
-/// Names the fault that was set and did not act.
-QString untestedText(const Moment &now);
 /// Leaves out the empty ones.
 QString joinedSentences(QStringList sentences);
 

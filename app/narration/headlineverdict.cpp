@@ -5,7 +5,6 @@
 
 #include "model/history/runfacts.h"
 #include "narration/harmtext.h"
-#include "narration/powercuttext.h"
 
 #include <algorithm>
 
@@ -13,51 +12,25 @@ namespace retrylab {
 
 namespace {
 
-using Text = std::pair<QString, QString>;
-
-/// Chooses between the usual sentence and that for a queue design.
-QString unlessQueue(const Moment &now, const QString &usual, const QString &ofQueue)
-{
-    return now.experiment().design.isQueue() ? ofQueue : usual;
-}
-
-bool wasRejected(const Moment &now, ReplyKind kind)
-{
-    return std::ranges::any_of(now.clients(),
-                               [kind](const Moment::Client &client) { return client.reply && client.reply->kind == kind; });
-}
-
-QString onceDetail(const Moment &now, const RequestAssessment &request)
-{
-    if (request.verdict() == Verdict::OnceNoRecord && !request.wasRetried)
-        return HeadlineText::tr("The database has no record of it.");
-    if (!request.wasRetried)
-        return {};
-    return unlessQueue(now, HeadlineText::tr("The client retried without causing a duplicate."),
-                       HeadlineText::tr("The redelivery caused no duplicate."));
-}
-
-Text once(const Moment &now, const RequestAssessment &request)
+QString once(const Moment &now, const RequestAssessment &request)
 {
     const Evidence &e = request.evidence;
-    const QString detail = onceDetail(now, request);
     if (e.wantsMail && e.mails == 0)
-        return {HeadlineText::tr("1 request, 1 job. The email is still in the outbox."), {}};
+        return HeadlineText::tr("1 request, 1 job. The email is still in the outbox.");
     if (e.wantsMail)
-        return {HeadlineText::tr("1 request, 1 email: delivered once."), detail};
+        return HeadlineText::tr("1 request, 1 email: delivered once.");
     if (!e.wantsCharge && e.items > 1)
-        return {HeadlineText::tr("1 request, %1 items: each done once.").arg(e.items), detail};
+        return HeadlineText::tr("1 request, %1 items: each done once.").arg(e.items);
     if (!e.wantsCharge && now.experiment().design.steps.contains(Step::SetValue))
-        return {HeadlineText::tr("1 request, 1 value: no duplicate."), detail};
+        return HeadlineText::tr("1 request, 1 value: no duplicate.");
     if (!e.wantsCharge)
-        return {request.verdict() == Verdict::OnceNoRecord ? HeadlineText::tr("1 request, 1 job: done once, no record.")
-                                                           : HeadlineText::tr("1 request, 1 job: done once."),
-                detail};
+        return request.verdict() == Verdict::OnceNoRecord ? HeadlineText::tr("1 request, 1 job: done once, no record.")
+                                                          : HeadlineText::tr("1 request, 1 job: done once.");
     if (request.refunds > 0)
-        return {
-            HeadlineText::tr("1 request, %1 charges, %2 of them refunded.").arg(e.charges + request.refunds).arg(request.refunds),
-            {}};
-    return {HeadlineText::tr("1 request, 1 charge: charged once."), detail};
+        return HeadlineText::tr("1 request, %1 charges, %2 of them refunded.")
+            .arg(e.charges + request.refunds)
+            .arg(request.refunds);
+    return HeadlineText::tr("1 request, 1 charge: charged once.");
 }
 
 QString duplicate(const Evidence &e)
@@ -82,20 +55,16 @@ QString duplicate(const Evidence &e)
     return text(HeadlineText::tr("1 request, 2 jobs: done twice."), HeadlineText::tr("1 request, %1 jobs: done %1 times."));
 }
 
-Text lost(const Moment &now, const Evidence &e)
+QString lost(const Evidence &e)
 {
-    const QString told = e.acknowledged ? unlessQueue(now, HeadlineText::tr("The client received a success reply."),
-                                                      HeadlineText::tr("The queue received the ack, so it will not redeliver."))
-                         : e.isWedged() ? HeadlineText::tr("The record is “in progress”, but no worker is handling it.")
-                                        : QString();
     switch (decisive(e).what) {
-    case Counted::Mails: return {HeadlineText::tr("1 request, 0 emails: lost."), told};
-    case Counted::Charges: return {HeadlineText::tr("1 request, 0 charges: lost."), told};
+    case Counted::Mails: return HeadlineText::tr("1 request, 0 emails: lost.");
+    case Counted::Charges: return HeadlineText::tr("1 request, 0 charges: lost.");
     case Counted::Jobs: break;
     }
     if (e.itemsMissing > 0)
-        return {HeadlineText::tr("1 request: %1 of %2 items lost.").arg(e.itemsMissing).arg(e.items), told};
-    return {HeadlineText::tr("1 request, 0 jobs: lost."), told};
+        return HeadlineText::tr("1 request: %1 of %2 items lost.").arg(e.itemsMissing).arg(e.items);
+    return HeadlineText::tr("1 request, 0 jobs: lost.");
 }
 
 QString half(const Evidence &e)
@@ -120,24 +89,23 @@ QString half(const Evidence &e)
                                                       : HeadlineText::tr("Half done: a job, but no charge.");
 }
 
-Text ofOne(const Moment &now, const RequestAssessment &request)
+QString ofOne(const Moment &now, const RequestAssessment &request)
 {
     if (request.harms().size() > 1 || (request.evidence.items > 1 && repeatedEffects(request.evidence).size() > 1))
-        return {HeadlineText::tr("1 request: %1.").arg(harmedEffectsText(request)), {}};
+        return HeadlineText::tr("1 request: %1.").arg(harmedEffectsText(request));
     switch (request.verdict()) {
     case Verdict::Once:
     case Verdict::OnceNoRecord: return once(now, request);
-    case Verdict::ReusedId: return {HeadlineText::tr("Reused ID accepted: same ID, different payload."), {}};
-    case Verdict::Duplicate: return {duplicate(request.evidence), {}};
-    case Verdict::Lost: return lost(now, request.evidence);
-    case Verdict::Half: return {half(request.evidence), {}};
+    case Verdict::ReusedId: return HeadlineText::tr("Reused ID accepted: same ID, different payload.");
+    case Verdict::Duplicate: return duplicate(request.evidence);
+    case Verdict::Lost: return lost(request.evidence);
+    case Verdict::Half: return half(request.evidence);
     case Verdict::Nothing:
-        return {request.evidence.robbed ? HeadlineText::tr("1 request, 0 jobs: deleted by another program.")
-                                        : HeadlineText::tr("1 request, 0 jobs: not done."),
-                {}};
+        return request.evidence.robbed ? HeadlineText::tr("1 request, 0 jobs: deleted by another program.")
+                                       : HeadlineText::tr("1 request, 0 jobs: not done.");
     case Verdict::Corrupt: break;
     }
-    return {HeadlineText::tr("The database is corrupt."), {}};
+    return HeadlineText::tr("The database is corrupt.");
 }
 
 QString ofMany(const Assessment &run)
@@ -182,43 +150,7 @@ QString ofMany(const Assessment &run)
     return text().replace(QStringLiteral("%1"), QString::number(count)).replace(QStringLiteral("%2"), QString::number(all));
 }
 
-/// What a client was last told, if it was a final rejection; otherwise empty.
-QString rejectionText(const Moment &now)
-{
-    for (const Moment::Client &client : now.clients()) {
-        if (client.reply && client.reply->kind == ReplyKind::PayloadConflict)
-            return now.assessment().of(client.by.request).isRetryRefused()
-                       ? HeadlineText::tr("The retry was rejected with PAYLOAD_CONFLICT, although it had the same JSON.")
-                       : HeadlineText::tr("PAYLOAD_CONFLICT: same ID, different payload. Rejected.");
-    }
-    return wasRejected(now, ReplyKind::Expired) ? HeadlineText::tr("EXPIRED: the request is too old. Rejected.") : QString();
-}
-
-/// What the qualifier adds to the first line; empty if nothing.
-QString caveatOf(const Moment &now, Qualifier qualifier)
-{
-    const Assessment &run = now.assessment();
-    const bool wasReconciled = run.refunds() + run.addedCharges() > 0;
-    if (hasDelayedMessage(now))
-        return HeadlineText::tr("A message is still delayed. Deliver it to see the effect.");
-    if (wasReconciled && (qualifier == Qualifier::Repaired || run.verdict() == Verdict::Nothing))
-        return HeadlineText::tr("Reconciliation had to correct the charges.");
-    switch (qualifier) {
-    case Qualifier::Repaired: return HeadlineText::tr("An effect was missing until a later intervention restored it.");
-    case Qualifier::NoFault: return HeadlineText::tr("No process was killed, so this run does not test recovery.");
-    case Qualifier::Pending: return HeadlineText::tr("Not finished: the relay gave up before the outbox was empty.");
-    case Qualifier::Unanswered:
-        if (!rejectionText(now).isEmpty())
-            return HeadlineText::tr("A client never received its result.");
-        if (!gaveUpText(now).isEmpty())
-            return {}; // That sentence counts them.
-        return unlessQueue(now, HeadlineText::tr("But a client gave up without receiving the result."),
-                           HeadlineText::tr("But the queue stopped redelivering without receiving an ack."));
-    default: return {};
-    }
-}
-
-/// Whether the summary of the power cut explains the verdict. It does not once something else has changed the result.
+/// Whether the power cut explains the verdict. It does not once something else has changed the result.
 bool isResultOfCut(const Moment &now)
 {
     if (!now.cutResults().isRunExtended() || now.verdict() == Verdict::Corrupt)
@@ -227,126 +159,46 @@ bool isResultOfCut(const Moment &now)
     return causes.size() == 1 && causes.constFirst().kind == CauseKind::CommitLost;
 }
 
-/// Why a harmless run has several requests, or what its one request was tested with.
-QString harmlessDetail(const Moment &now)
-{
-    const Experiment &experiment = now.experiment();
-    if (!experiment.sendsOrders() && now.assessment().judgedCount() > 1 &&
-        now.clients().value(0).request.scope != experiment.request.scope)
-        return HeadlineText::tr("Another scope makes it another request.");
-    return experiment.sharedRequest && now.clients().size() > 1 ? HeadlineText::tr("This run tested one interleaving.")
-                                                                : QString();
-}
-
-/// The outcome and its explanation, without caveats.
-Text outcomeText(const Moment &now, const Judgement &judgement)
+QString outcomeText(const Moment &now, const Judgement &judgement)
 {
     const Assessment &run = now.assessment();
     const RequestAssessment worst = run.worst();
-    const bool isOne = run.judgedCount() < 2;
-    Text text = isOne ? ofOne(now, worst) : Text{ofMany(run), {}};
-    if (const QString detail = tookEffectOnce(judgement.verdict) ? harmlessDetail(now) : QString(); !detail.isEmpty())
-        text.second = detail;
-    if (!now.cut() || !isResultOfCut(now))
-        return text;
-    if (judgement.verdict == Verdict::Corrupt)
-        text.first = HeadlineText::tr("The simulated copy is corrupt after the restart.");
-    else if (isOne && worst.harms() == QList{Verdict::Lost} && worst.causes.size() > 1) // They concern different effects.
-        text.first = HeadlineText::tr("1 request: %1.").arg(harmedEffectsText(worst));
-    else if (isOne && worst.harms() == QList{Verdict::Lost} && worst.evidence.acknowledged && worst.evidence.jobs == 0)
-        text.first = unlessQueue(now, HeadlineText::tr("The client was told “done”, but the job is lost."),
-                                 HeadlineText::tr("The queue received the ack, but the job is lost."));
-    text.second = cutSummary(now);
-    return text;
+    const bool isOne = run.judgedCount() < 2, isOfCut = now.cut() && isResultOfCut(now);
+    const bool isLostInCut = isOfCut && isOne && worst.harms() == QList{Verdict::Lost};
+    if (isOfCut && judgement.verdict == Verdict::Corrupt)
+        return HeadlineText::tr("The simulated copy is corrupt after the restart.");
+    if (isLostInCut && worst.causes.size() > 1) // They concern different effects.
+        return HeadlineText::tr("1 request: %1.").arg(harmedEffectsText(worst));
+    if (isLostInCut && worst.evidence.acknowledged && worst.evidence.jobs == 0)
+        return now.experiment().design.isQueue() ? HeadlineText::tr("The queue received the ack, but the job is lost.")
+                                                 : HeadlineText::tr("The client was told “done”, but the job is lost.");
+    return isOne ? ofOne(now, worst) : ofMany(run);
 }
 
-/// A harm says nothing about a crash that never happened.
-QString missedCrashText(const Moment &now)
+QString verdictText(const Moment &end, const Judgement &judgement)
 {
-    const Fault &fault = now.experiment().fault;
-    if (fault.cutsPower())
-        return fault.place && !now.hasLostPower() ? HeadlineText::tr("The power cut did not happen.") : QString();
-    return fault.place && now.totals().kills == 0 ? HeadlineText::tr("No process was killed.") : QString();
+    const auto wasJustRefused = [&end](const Moment::Client &client) {
+        return end.assessment().of(client.request).isCorrectlyRefused();
+    };
+    if (judgement.qualifier == Qualifier::Uncertain)
+        return HeadlineText::tr("No verdict: an earlier run left matching rows.");
+    if (judgement.qualifier == Qualifier::FaultMissed)
+        return HeadlineText::tr("Not tested: a chosen fault did not act.");
+    if (isBad(judgement.verdict))
+        return outcomeText(end, judgement);
+    if (judgement.qualifier != Qualifier::Repaired && std::ranges::any_of(end.clients(), wasJustRefused))
+        return HeadlineText::tr("Payload conflict: same ID, different payload. Rejected.");
+    if (hasDelayedMessage(end) && judgement.qualifier == Qualifier::Pending)
+        return HeadlineText::tr("No duplicate so far.");
+    return outcomeText(end, judgement);
 }
 
 } // namespace
 
-QString untestedText(const Moment &now)
+Headline headlineOfVerdict(const Moment &end)
 {
-    switch (missedFaultOf(now)) {
-    case MissedFault::RandomKill: return HeadlineText::tr("Not tested: no random kill happened.");
-    case MissedFault::ScheduledFault: return HeadlineText::tr("Not tested: the run left its recorded schedule.");
-    case MissedFault::PowerCut: return HeadlineText::tr("Not tested: the traffic ended before the power cut.");
-    case MissedFault::LostReply: return HeadlineText::tr("Not tested: no reply was lost.");
-    case MissedFault::FailedCall: return HeadlineText::tr("Not tested: no call to the service failed.");
-    case MissedFault::KillPoint:
-    case MissedFault::None: break;
-    }
-    return now.totals().killsAfterSkipping > 0 ? HeadlineText::tr("Not tested: the attempt that crashed had skipped the work.")
-                                               : HeadlineText::tr("Not tested: nothing crashed at the kill point.");
-}
-
-QString gaveUpText(const Moment &now)
-{
-    const Experiment &experiment = now.experiment();
-    const QList<RequestAssessment> &requests = now.assessment().requests();
-    const auto isUnanswered = [](const Moment::Client &client) {
-        return client.state == Moment::Client::State::GaveUp && !client.hasResult;
-    };
-    const auto withLimit = [&experiment](const QString &text) { return text.arg(experiment.policy.tries); };
-    if (const auto clients = std::ranges::count_if(now.clients(), isUnanswered); requests.size() == 1 && clients > 0) {
-        if (now.clients().size() == 1) {
-            return withLimit(unlessQueue(now, HeadlineText::tr("The client gave up at the attempt limit (%1)."),
-                                         HeadlineText::tr("The queue gave up at the delivery limit (%1).")));
-        }
-        return withLimit(unlessQueue(now, HeadlineText::tr("%1 of %2 clients gave up at the attempt limit (%3)."),
-                                     HeadlineText::tr("%1 of %2 queues gave up at the delivery limit (%3)."))
-                             .arg(clients)
-                             .arg(now.clients().size()));
-    }
-    const auto abandoned = std::ranges::count(requests, true, &RequestAssessment::hasGivenUp);
-    if (abandoned == 0)
-        return {};
-    const auto unhit = std::ranges::count_if(requests,
-                                             [](const RequestAssessment &one) { return one.hasGivenUp && !one.wasKilled; });
-    const QString count = withLimit(
-        unlessQueue(now, HeadlineText::tr("Clients gave up on %L1 of %L2 requests at the attempt limit (%3)."),
-                    HeadlineText::tr("%L1 of %L2 messages reached the delivery limit (%3) without an ack."))
-            .arg(abandoned)
-            .arg(requests.size()));
-    return unhit == 0 || now.totals().kills == 0 ? count
-                                                 : count + u' ' + HeadlineText::tr("Of these, %L1 had no kill.").arg(unhit);
-}
-
-Headline headlineOfVerdict(const Moment &now, const QString &cause)
-{
-    const Judgement judgement = judgementOf(now);
-    const auto headline = [&judgement](const QString &text, const QStringList &details) {
-        return Headline{Headline::Kind::Verdict, text, joinedSentences(details), judgement};
-    };
-    if (judgement.qualifier == Qualifier::Uncertain) {
-        return headline(
-            HeadlineText::tr("No verdict: an earlier run left matching rows."),
-            {HeadlineText::tr("They have no request ID, so they may be duplicates. Empty the tables and run again.")});
-    }
-    const auto [text, explanation] = outcomeText(now, judgement);
-    const QString gaveUp = now.experiment().isTraffic() ? QString() : gaveUpText(now);
-    const QString caveat = joinedSentences({missedCrashText(now), caveatOf(now, judgement.qualifier), gaveUp}),
-                  rejection = rejectionText(now);
-    if (judgement.qualifier == Qualifier::FaultMissed)
-        return headline(untestedText(now), {text, rejection, gaveUp});
-    if (isBad(judgement.verdict))
-        return headline(text, {cause, explanation, now.assessment().correctlyRefused() > 0 ? rejection : QString(), caveat});
-    const auto wasJustRefused = [&now](const Moment::Client &client) {
-        return now.assessment().of(client.request).isCorrectlyRefused();
-    };
-    if (judgement.qualifier != Qualifier::Repaired && std::ranges::any_of(now.clients(), wasJustRefused))
-        return headline(HeadlineText::tr("Payload conflict: same ID, different payload. Rejected."), {text, caveat});
-    if (hasDelayedMessage(now) && judgement.qualifier == Qualifier::Pending)
-        return headline(HeadlineText::tr("No duplicate so far."), {caveat});
-    const bool isExplained = (caveat.isEmpty() && rejection.isEmpty()) || (now.cut() && judgement.qualifier == Qualifier::None) ||
-                             (now.cut() && hadCommittedNothingAtCut(now));
-    return headline(text, {isExplained ? explanation : QString(), rejection, caveat});
+    const Judgement judgement = judgementOf(end);
+    return {Headline::Kind::Verdict, verdictText(end, judgement), {}, judgement};
 }
 
 } // namespace retrylab

@@ -10,9 +10,12 @@ namespace {
 
 using Kind = Headline::Kind;
 
-bool hasInconclusiveCase(const KillPointResults &fates)
+/// Whether the case did a harm that the run without a kill did too.
+bool isInconclusive(const KillPointResults &results, int index)
 {
-    return std::ranges::any_of(fates.fatal(), [&fates](int index) { return isInconclusive(fates, index); });
+    const auto verdict = results.outcomes.value(index).verdict;
+    return verdict && isBad(*verdict) &&
+           (results.withoutKill.verdict == verdict || results.withoutKill.detail.otherHarms.contains(*verdict));
 }
 
 QString otherFaultText()
@@ -23,7 +26,7 @@ QString otherFaultText()
 QString countOf(const KillPointResults &fates)
 {
     const qsizetype fatal = fates.fatal().size();
-    if (hasInconclusiveCase(fates))
+    if (fates.harmsWithoutKill())
         return HeadlineText::tr("%1: harm in %2 of %3 runs").arg(fates.design().title()).arg(fatal).arg(fates.cases.size());
     return fatal == 0
                ? HeadlineText::tr("%1: no unsafe kill point").arg(fates.design().title())
@@ -101,7 +104,7 @@ Headline ofOne(const KillPointResults &fates)
         if (const Judgement other = *fates.outcomes[index].judgement(); other.verdict == worst.verdict && other != worst)
             worst.copies = Judgement::variousCopies;
     }
-    if (hasInconclusiveCase(fates))
+    if (fates.harmsWithoutKill())
         return {Kind::KillPointResults,
                 HeadlineText::tr("Harm in %1 of %2 runs, but the kill may not be the cause.")
                     .arg(fatal.size())
@@ -137,7 +140,7 @@ Headline ofTwo(const QList<KillPointResults> &designs)
     if (bad == 0)
         return {Kind::KillPointResults, HeadlineText::tr("Neither design has an unsafe kill point."), killsOnlyText(),
                 Verdict::Once};
-    const QString text = std::ranges::any_of(designs, hasInconclusiveCase)
+    const QString text = std::ranges::any_of(designs, &KillPointResults::harmsWithoutKill)
                              ? HeadlineText::tr("Some runs did harm, but the kill may not be the cause.")
                          : bad == designs.size() ? HeadlineText::tr("Both designs have unsafe kill points.")
                                                  : HeadlineText::tr("Only one design has an unsafe kill point.");
@@ -161,24 +164,19 @@ QHash<int, Judgement> KillPointResults::from(int first, int count) const
     QHash<int, Judgement> gaps;
     for (auto it = outcomes.cbegin(); it != outcomes.cend(); ++it) {
         if (it->verdict && it.key() >= first && it.key() < first + count)
-            gaps[it.key() - first] = isInconclusive(*this, it.key()) ? Judgement(Verdict::Nothing, Qualifier::OtherFault)
-                                                                     : *it->judgement();
+            gaps[it.key() - first] = *it->judgement();
     }
     return gaps;
 }
 
-bool isInconclusive(const KillPointResults &results, int index)
+bool KillPointResults::harmsWithoutKill() const
 {
-    const auto verdict = results.outcomes.value(index).verdict;
-    return verdict && isBad(*verdict) &&
-           (results.withoutKill.verdict == verdict || results.withoutKill.detail.otherHarms.contains(*verdict));
+    return std::ranges::any_of(fatal(), [this](int index) { return isInconclusive(*this, index); });
 }
 
 QString outcomeExplanation(const Judgement &outcome)
 {
     switch (outcome.qualifier) {
-    case Qualifier::OtherFault:
-        return HeadlineText::tr("The same harm happens without this crash, so the kill point is inconclusive.");
     case Qualifier::FaultMissed:
         return HeadlineText::tr("A chosen fault did not happen, or hit only an attempt that had skipped the work.");
     case Qualifier::Unanswered: return HeadlineText::tr("The work was done once, but a client never received its result.");
@@ -222,7 +220,7 @@ Headline headlineOf(const QList<KillPointResults> &designs)
     if (!caveat.isEmpty())
         headline.detail = caveat;
     if (cutsPower(designs.constFirst())) {
-        const bool keepsDetail = !caveat.isEmpty() || std::ranges::any_of(designs, hasInconclusiveCase);
+        const bool keepsDetail = !caveat.isEmpty() || std::ranges::any_of(designs, &KillPointResults::harmsWithoutKill);
         headline.detail = joinedSentences({keepsDetail ? headline.detail : QString(), powerCutsText(designs.constFirst())});
     }
     return headline;

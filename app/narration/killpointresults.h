@@ -15,17 +15,17 @@ struct KillPointResults
 
     const Design &design() const { return cases.constFirst().experiment.design; }
     bool isWhole() const { return !cases.isEmpty() && outcomes.size() == cases.size(); }
-    /// The markers, by kill point. Harm that also happened without the kill has Qualifier::OtherFault instead of its verdict.
+    /// The markers, by kill point.
     QHash<int, Judgement> ofSteps() const { return from(0, design().killPointCount()); }
     QHash<int, Judgement> ofRelay() const { return from(design().killPointCount(), design().relayKillPointCount()); }
     QList<int> fatal() const; ///< Indices of the cases with a bad verdict.
+    /// Whether some case did a harm that the run without a kill did too.
+    bool harmsWithoutKill() const;
 
 private:
     QHash<int, Judgement> from(int first, int count) const; ///< By kill point.
 };
 
-/// Whether the case did a harm that the run without a kill did too.
-bool isInconclusive(const KillPointResults &results, int index);
 /// What a rare outcome at a kill point means. Empty for "once", "duplicate" and "lost".
 QString outcomeExplanation(const Judgement &outcome);
 /// The same run without its kill point. It decides whether a harm needs the kill.

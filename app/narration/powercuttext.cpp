@@ -1,7 +1,6 @@
 #include "narration/powercuttext.h"
 
 #include "model/history/moment.h"
-#include "narration/causetext.h"
 
 #include <QCoreApplication>
 
@@ -15,9 +14,18 @@ struct CutText
     Q_DECLARE_TR_FUNCTIONS(PowerCutOutcomes)
 };
 
-bool isEmptyAndDurable(const CutOutcome &outcome)
+QString cutEffectClause(CutEffect effect)
 {
-    return outcome.effect == CutEffect::Durable && outcome.result.afterKill == Counts();
+    switch (effect) {
+    case CutEffect::Durable: return CutText::tr("commits kept");
+    case CutEffect::WrittenBack: return CutText::tr("written in time");
+    case CutEffect::CommitSurvived: return CutText::tr("unfinished commit kept");
+    case CutEffect::NotWritten: return CutText::tr("pages not written");
+    case CutEffect::PartlyWritten: return CutText::tr("pages partly written");
+    case CutEffect::RolledBack: return CutText::tr("journal came back");
+    case CutEffect::Corrupt: return CutText::tr("partial writes");
+    }
+    return {};
 }
 
 QString conditionsOfRun(const Moment &moment)
@@ -26,25 +34,6 @@ QString conditionsOfRun(const Moment &moment)
     return cutConditions(moment.experiment().file, report.outcomes.size(), report.shown == 0, report.isSampled);
 }
 } // namespace
-
-bool isLossInCut(CauseKind cause)
-{
-    return cause == CauseKind::CommitLost || cause == CauseKind::RecordLostInPowerCut || cause == CauseKind::MessageIdReused;
-}
-
-QString cutEffectClause(CutEffect effect)
-{
-    switch (effect) {
-    case CutEffect::Durable: return CutText::tr("the cut lost no committed row");
-    case CutEffect::WrittenBack: return CutText::tr("the OS had already written everything back");
-    case CutEffect::CommitSurvived: return CutText::tr("rows of the unfinished commit survived");
-    case CutEffect::NotWritten: return CutText::tr("the writes had not reached the disk");
-    case CutEffect::PartlyWritten: return CutText::tr("only some writes reached the disk");
-    case CutEffect::RolledBack: return CutText::tr("the journal rolled the commit back");
-    case CutEffect::Corrupt: return CutText::tr("partial writes damaged the file");
-    }
-    return {};
-}
 
 QString cutEffectSentence(CutEffect effect)
 {
@@ -65,27 +54,13 @@ QString cutEffectSentence(CutEffect effect)
     return {};
 }
 
-QString cutOutcomeLabel(const CutOutcome &outcome, bool isQueue)
+QString cutOutcomeLabel(const CutOutcome &outcome)
 {
     const Judgement judgement = outcome.result.judgement().value_or(Verdict::Nothing);
     // The verdict is that of the worst request.
     const bool isPartlyDone = judgement == Verdict::Nothing && outcome.result.atEnd().value_or(Counts()).jobs > 0;
-    QString verdict = isPartlyDone ? CutText::tr("at least one request not done") : verdictWord(judgement);
-    const auto because = [&verdict](const QString &cause) { return verdict + QStringLiteral(": ") + cause; };
-    if (judgement.verdict == Verdict::Nothing) // Its client gave up, whatever the disk holds.
-        return verdict;
-    if (!isBad(judgement.verdict)) { // Two facts, of which neither is known to explain the other.
-        return verdict + CutText::tr("; ") +
-               (isEmptyAndDurable(outcome) ? CutText::tr("nothing had been committed before the cut")
-                                           : cutEffectClause(outcome.effect));
-    }
-    const bool isDamage = outcome.effect == CutEffect::Corrupt ||
-                          (judgement.verdict == Verdict::Half && outcome.effect == CutEffect::PartlyWritten);
-    if (!isDamage && outcome.causes.isEmpty())
-        return losesRows(outcome.effect) ? verdict : verdict + CutText::tr("; ") + cutEffectClause(CutEffect::Durable);
-    if (isDamage || (losesRows(outcome.effect) && std::ranges::all_of(outcome.causes, isLossInCut, &CauseCount::kind)))
-        return because(cutEffectClause(outcome.effect));
-    return because(causeList(outcome.causes, isQueue));
+    const QString verdict = isPartlyDone ? CutText::tr("at least one request not done") : verdictWord(judgement);
+    return QStringLiteral("%1 (%2)").arg(verdict, cutEffectClause(outcome.effect));
 }
 
 QString cutOutcomeDetail(const CutOutcome &outcome)
@@ -98,16 +73,6 @@ QString cutOutcomeDetail(const CutOutcome &outcome)
         .arg(left->records)
         .arg(end->jobs)
         .arg(end->records);
-}
-
-QString cutOutcomesTitle(const PowerCutReport &report, bool isRunExtended)
-{
-    if (isRunExtended)
-        return CutText::tr("Earlier result: the power cut, before the later actions");
-    const qsizetype count = report.outcomes.size();
-    if (report.isSampled)
-        return count == 1 ? CutText::tr("1 outcome found (sampled)") : CutText::tr("%1 outcomes found (sampled)").arg(count);
-    return count == 1 ? CutText::tr("Only 1 outcome is possible") : CutText::tr("%1 outcomes are possible").arg(count);
 }
 
 QString cutCoverageText(const PowerCutReport &report)
@@ -182,29 +147,6 @@ QString cutConditions(const FileSettings &file, qsizetype outcomes, bool isWorst
 QString cutConditionsSentence(const Moment &moment)
 {
     return moment.cut() ? CutText::tr("Simulated power cut, %1.").arg(conditionsOfRun(moment)) : QString();
-}
-
-QString cutSummary(const Moment &end)
-{
-    const CutEffect effect = end.cut()->effect();
-    const bool isQueue = end.experiment().design.isQueue();
-    const auto say = [&end](const QString &what) {
-        return CutText::tr("Simulated power cut, %1: %2.").arg(conditionsOfRun(end), what);
-    };
-    if (tookEffectOnce(end.verdict()) && !survivesEveryOutcome(end))
-        return say(CutText::tr("this outcome is fine, but a worse one is possible"));
-    if (hadCommittedNothingAtCut(end))
-        return say(CutText::tr("nothing had been committed yet, so durability was not tested"));
-    if (tookEffectOnce(end.verdict()) && losesRows(effect) && end.retriedAfterKill())
-        return say(isQueue ? CutText::tr("the commit was lost, and the redelivery repaired it")
-                           : CutText::tr("the commit was lost, and the retry repaired it"));
-    if (tookEffectOnce(end.verdict()) && effect == CutEffect::Durable && end.retriedAfterKill())
-        return say(isQueue                    ? CutText::tr("no committed row was lost, and the queue redelivered")
-                   : end.clients().size() > 1 ? CutText::tr("no committed row was lost, and unanswered requests were retried")
-                                              : CutText::tr("no committed row was lost, and the client retried"));
-    if (effect == CutEffect::NotWritten)
-        return say(CutText::tr("COMMIT returned without an fsync of its pages"));
-    return say(cutEffectClause(effect));
 }
 
 } // namespace retrylab

@@ -7,21 +7,15 @@ namespace retrylab {
 
 class Moment;
 
-/// Whether this cause needs a commit that a power cut has undone.
-bool isLossInCut(CauseKind cause);
-/// A short clause for a list: "the writes had not reached the disk".
-QString cutEffectClause(CutEffect effect);
 QString cutEffectSentence(CutEffect effect);
 /// The same for a run that has restarted after its power cut.
 QString cutEffectSentence(const Moment &moment);
 /// Whether the cut came before the run's first commit, so that it did not test durability. The run must have restarted.
 bool hadCommittedNothingAtCut(const Moment &moment);
-/// The verdict, and its cause if that was tested: "lost: the writes had not reached the disk".
-QString cutOutcomeLabel(const CutOutcome &outcome, bool isQueue);
+/// The verdict, and what the disk had: "lost (pages not written)".
+QString cutOutcomeLabel(const CutOutcome &outcome);
 /// The row counts after the restart and at the end.
 QString cutOutcomeDetail(const CutOutcome &outcome);
-/// "This power cut has 2 possible outcomes".
-QString cutOutcomesTitle(const PowerCutReport &report, bool isRunExtended);
 /// How many disk states were examined, and whether that was all of them.
 QString cutCoverageText(const PowerCutReport &report);
 /// "DELETE with synchronous=FULL", and if there are several outcomes, whether the worst is meant.
@@ -30,8 +24,6 @@ QString cutConditions(const FileSettings &file, qsizetype outcomes, bool isWorst
 QString shownOutcomeText(qsizetype outcomes, bool isWorst, bool isSampled);
 /// "Simulated power cut, " and the conditions, as a sentence. Empty unless the run has restarted after a power cut.
 QString cutConditionsSentence(const Moment &moment);
-/// What the cut did, for the second line of the final headline. The run must have restarted after a power cut.
-QString cutSummary(const Moment &end);
 /// Every outcome that was found ends well.
 bool survivesEveryOutcome(const Moment &end);
 /// Marks a good result as lucky if another outcome of the run's power cut does harm, or if its level is not durable.

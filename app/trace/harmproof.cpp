@@ -2,6 +2,7 @@
 
 #include "model/history/requeststate.h"
 #include "model/history/safeguards.h"
+#include "model/history/testedcauses.h"
 #include "support/i18n/contexts.h"
 
 #include <algorithm>
@@ -90,7 +91,13 @@ public:
         }
         const bool isReuse = m_cause.harm == Verdict::ReusedId;
         add(m_cause.step, isReuse ? TimelineText::tr("with a reused ID") : TimelineText::tr("a duplicate"));
-        add(m_cause.observed, isReuse ? TimelineText::tr("a second operation") : TimelineText::tr("a duplicate"));
+        addExtraEffect();
+    }
+
+    void addExtraEffect()
+    {
+        add(m_cause.observed,
+            m_cause.harm == Verdict::ReusedId ? TimelineText::tr("a second operation") : TimelineText::tr("a duplicate"));
     }
 
     /// `now` is the number of events so far.
@@ -140,7 +147,6 @@ private:
         case CauseKind::Overwritten: return add(m_cause.fault, TimelineText::tr("replaces the newer value"));
         case CauseKind::MessageIdReused: return add(m_cause.fault, TimelineText::tr("never delivered"));
         case CauseKind::Refunded: return add(m_cause.fault, TimelineText::tr("so the charge is missing"));
-        case CauseKind::OtherProgram: return add(m_cause.fault, TimelineText::tr("changes this request’s rows"));
         default: return addInterruptedAttempt();
         }
     }
@@ -158,12 +164,21 @@ private:
         return at >= 0 && m_events[at].request->rid != m_history.rid ? at : -1;
     }
 
+    /// A power cut ends every process at once, also those that had finished or that the cause does not concern.
+    bool isBlamed(const RequestHistory::Attempt &attempt) const
+    {
+        const bool isLoss = m_cause.harm == Verdict::Lost || m_cause.harm == Verdict::Half;
+        const bool isNamed = attempt.client == m_cause.client && attempt.tryNo == m_cause.tryNo;
+        return attempt.interruptedAt == m_cause.fault && !attempt.isFinished && attempt.message.has_value() == m_cause.byRelay &&
+               (!isLoss || isNamed);
+    }
+
     /// What the attempt that the fault ended had left behind.
     void addInterruptedAttempt()
     {
         for (int index = 0; m_cause.fault >= 0 && index < m_history.attempts.size(); ++index) {
             const RequestHistory::Attempt &attempt = m_history.attempts[index];
-            if (attempt.interruptedAt != m_cause.fault)
+            if (!isBlamed(attempt))
                 continue;
             if (m_cause.kind == CauseKind::CrashBeforeRecord || m_cause.kind == CauseKind::FailureBeforeRecord)
                 addUnrecordedEffect(index);
@@ -201,11 +216,12 @@ QList<HarmProof> harmProofs(const QList<Event> &events, const Moment &now, int r
     if (!isBad(assessed.verdict()) || assessed.verdict() == Verdict::Corrupt)
         return isSettled ? safeguardProofs(events, now, request) : proofs;
     const RequestHistory &history = now.assessment().history(request);
+    const bool areTested = !testedCauses(now, request).isEmpty();
     for (const Cause &cause : assessed.causes) {
         CauseProof proof(proofs, events, history, cause);
         if (cause.harm == Verdict::Duplicate || cause.harm == Verdict::ReusedId)
-            proof.addRepetition();
-        else if (isSettled || cause.kind == CauseKind::Overwritten)
+            areTested ? proof.addRepetition() : proof.addExtraEffect();
+        else if (areTested && (isSettled || cause.kind == CauseKind::Overwritten))
             proof.addLoss(assessed.evidence, now.assessment().eventCount());
     }
     if (const QList<Counted> missing = missingEffects(assessed.evidence);

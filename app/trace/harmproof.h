@@ -13,9 +13,9 @@ struct HarmProof
     bool isSafeguard = false; ///< It shows what prevented a harm instead.
 };
 
-/// The events that the assessment names for the harms of a request. Only what can no longer be undone counts while the run is
-/// under way, so that nothing predicts its result. A finished request without harm gets its safeguards instead. `now` is the
-/// state after some of `events`.
+/// The events that prove the tested causes of a request's harms, or else those at which the harms appear. Only what can no longer
+/// be undone counts while the run is under way, so that nothing predicts its result. A finished request without harm gets its
+/// safeguards instead. `now` is the state after some of `events`.
 QList<HarmProof> harmProofs(const QList<Event> &events, const Moment &now, int request);
 
 } // namespace retrylab

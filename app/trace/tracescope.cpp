@@ -1,6 +1,6 @@
 #include "trace/tracescope.h"
 
-#include "narration/why.h"
+#include "narration/reason.h"
 
 #include <algorithm>
 

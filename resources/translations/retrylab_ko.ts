@@ -178,152 +178,197 @@
         <source>a power cut during a race</source>
         <translation>경쟁 중의 전원 차단</translation>
     </message>
+    <message>
+        <source>Attempt limit for message faults: %1.</source>
+        <translation>메시지 장애 탐색의 시도 한도: %1.</translation>
+    </message>
 </context>
 <context>
     <name>Cause</name>
     <message>
-        <source>a redelivery with a new message ID</source>
-        <translation>새 메시지 번호로 재전달함</translation>
+        <source>the worker crashed between an effect and its record</source>
+        <translation>효과를 낸 뒤 기록하기 전에 worker가 비정상 종료됐습니다</translation>
     </message>
     <message>
-        <source>a retry with a new request ID</source>
-        <translation>새 요청 번호로 재시도함</translation>
+        <source>the worker crashed after sending the email but before saving its record</source>
+        <translation>이메일을 보낸 뒤 완료 기록을 저장하기 전에 worker가 비정상 종료됐습니다</translation>
     </message>
     <message>
-        <source>a record lost in the power cut</source>
-        <translation>전원 차단으로 완료 기록이 유실됨</translation>
+        <source>the worker crashed after the charge but before saving its record</source>
+        <translation>결제한 뒤 완료 기록을 저장하기 전에 worker가 비정상 종료됐습니다</translation>
     </message>
     <message>
-        <source>a key lost from the cache</source>
-        <translation>캐시에서 키가 사라짐</translation>
+        <source>the worker crashed after committing the job but before saving its record</source>
+        <translation>작업을 커밋한 뒤 완료 기록을 저장하기 전에 worker가 비정상 종료됐습니다</translation>
     </message>
     <message>
-        <source>a race condition</source>
-        <translation>경쟁 조건</translation>
+        <source>nothing checked the ID before the effect</source>
+        <translation>효과를 내기 전에 번호를 확인하지 않았습니다</translation>
     </message>
     <message>
-        <source>a lease that expired while its holder was still running</source>
-        <translation>처리하는 도중에 임대가 만료됨</translation>
+        <source>the work had been committed without a record</source>
+        <translation>작업이 완료 기록 없이 커밋되어 있었습니다</translation>
     </message>
     <message>
-        <source>a crash between an effect and its record</source>
-        <translation>효과가 발생한 뒤 기록하기 전에 비정상 종료됨</translation>
+        <source>the lookup searched a place where the key was never stored</source>
+        <translation>키를 저장한 적이 없는 곳을 조회했습니다</translation>
     </message>
     <message>
-        <source>an error between an effect and its record</source>
-        <translation>효과가 발생한 뒤 기록하기 전에 오류가 발생함</translation>
+        <source>the redelivery had a different message ID</source>
+        <translation>재전달된 메시지의 번호가 달랐습니다</translation>
     </message>
     <message>
-        <source>a crash between the record and its effect</source>
-        <translation>기록한 뒤 효과를 내기 전에 비정상 종료됨</translation>
+        <source>the retry had a different request ID</source>
+        <translation>재시도의 요청 번호가 달랐습니다</translation>
     </message>
     <message>
-        <source>an error between the record and its effect</source>
-        <translation>기록한 뒤 효과를 내기 전에 오류가 발생함</translation>
+        <source>the record had expired or been deleted</source>
+        <translation>완료 기록이 만료되거나 삭제된 뒤였습니다</translation>
     </message>
     <message>
-        <source>an ack sent before the work was finished</source>
-        <translation>처리를 마치기 전에 ack를 보냄</translation>
+        <source>the effect survived the power cut but its record did not</source>
+        <translation>전원 차단 뒤에 효과는 남고 완료 기록은 사라졌습니다</translation>
     </message>
     <message>
-        <source>a reply sent before the work was finished</source>
-        <translation>처리를 마치기 전에 응답함</translation>
+        <source>the cache restarted and lost the key</source>
+        <translation>캐시가 재시작하면서 키를 잃었습니다</translation>
     </message>
     <message>
-        <source>a reserved key that was never completed</source>
-        <translation>예약한 키가 완료되지 않음</translation>
+        <source>each worker looks for the key only in its own memory</source>
+        <translation>각 worker가 자기 메모리에서만 키를 찾습니다</translation>
     </message>
     <message>
-        <source>a commit lost in the power cut</source>
-        <translation>전원 차단으로 커밋이 유실됨</translation>
+        <source>one worker looked for the record before another had saved it</source>
+        <translation>한 worker가 완료 기록을 저장하기 전에 다른 worker가 조회했습니다</translation>
     </message>
     <message>
-        <source>a late write of an older value</source>
-        <translation>예전 값이 뒤늦게 기록됨</translation>
+        <source>another worker took over an expired lease whose holder was still running</source>
+        <translation>아직 처리 중인 worker의 임대가 만료되어 다른 worker가 넘겨받았습니다</translation>
     </message>
     <message>
-        <source>a refund by reconciliation</source>
-        <translation>대사 과정에서 환불됨</translation>
+        <source>an error stopped the worker between an effect and its record</source>
+        <translation>효과를 낸 뒤 기록하기 전에 오류가 났습니다</translation>
     </message>
     <message>
-        <source>not identified</source>
-        <translation>확인되지 않음</translation>
+        <source>the worker crashed after saving the record but before the effect</source>
+        <translation>완료 기록을 저장한 뒤 효과를 내기 전에 worker가 비정상 종료됐습니다</translation>
     </message>
     <message>
-        <source>; </source>
-        <translation>, </translation>
+        <source>an error stopped the worker between the record and its effect</source>
+        <translation>완료 기록을 저장한 뒤 효과를 내기 전에 오류가 났습니다</translation>
     </message>
     <message>
-        <source>no check for duplicates before the effect</source>
-        <translation>효과를 내기 전에 중복을 확인하지 않음</translation>
+        <source>the worker sent the ack before it had finished the work</source>
+        <translation>처리를 마치기 전에 ack를 보냈습니다</translation>
     </message>
     <message>
-        <source>a lookup in a place where the design stores no key</source>
-        <translation>설계가 키를 저장하지 않는 곳을 조회함</translation>
+        <source>the worker reported success before it had finished the work</source>
+        <translation>처리를 마치기 전에 성공했다고 응답했습니다</translation>
     </message>
     <message>
-        <source>a record stored before the external call had succeeded</source>
-        <translation>외부 호출이 성공하기 전에 완료로 기록함</translation>
+        <source>the worker that reserved the key never completed it</source>
+        <translation>키를 예약한 worker가 처리를 완료하지 못했습니다</translation>
     </message>
     <message>
-        <source>steps that skip an effect even without a fault</source>
-        <translation>장애가 없어도 효과를 건너뛰는 단계 구성</translation>
+        <source>the power cut undid a commit</source>
+        <translation>전원 차단으로 커밋이 취소됐습니다</translation>
     </message>
     <message>
-        <source>a message ID reused after the power cut, which the receiver took for a duplicate</source>
-        <translation>전원 차단 뒤 재사용된 메시지 번호를 받는 쪽이 중복으로 판단함</translation>
+        <source>an older write arrived late</source>
+        <translation>예전 쓰기가 뒤늦게 도착했습니다</translation>
     </message>
     <message>
-        <source>a crash between sending a message and marking it as sent</source>
-        <translation>메시지 발송과 발송 표시 사이의 비정상 종료</translation>
+        <source>the lookup matched the ID without comparing the payload</source>
+        <translation>요청 내용은 비교하지 않고 번호만 조회했습니다</translation>
     </message>
     <message>
-        <source>an error between sending a message and marking it as sent</source>
-        <translation>메시지 발송과 발송 표시 사이의 오류</translation>
+        <source>the record was saved before the call to the service had succeeded</source>
+        <translation>외부 호출이 성공하기 전에 완료 기록을 저장했습니다</translation>
     </message>
     <message>
-        <source>work committed without its record</source>
-        <translation>완료 기록 없이 커밋된 작업</translation>
+        <source>these steps skip an effect even without a fault</source>
+        <translation>이 설계는 장애가 없어도 효과 하나를 건너뜁니다</translation>
     </message>
     <message>
-        <source>a lookup that does not compare the payload</source>
-        <translation>요청 내용을 비교하지 않는 조회</translation>
+        <source>the power cut freed a message ID that the receiver had already seen</source>
+        <translation>받는 쪽이 이미 본 메시지 번호가 전원 차단 뒤에 다시 쓰였습니다</translation>
     </message>
     <message>
-        <source>a crash between marking a message as sent and sending it</source>
-        <translation>발송 표시와 실제 발송 사이의 비정상 종료</translation>
+        <source>reconciliation refunded the charge</source>
+        <translation>대사 과정에서 결제가 환불됐습니다</translation>
     </message>
     <message>
-        <source>a message marked as sent before sending it failed</source>
-        <translation>발송 표시를 먼저 한 뒤 발송에 실패함</translation>
+        <source>the relay crashed after sending the email but before marking it as sent</source>
+        <translation>이메일을 보낸 뒤 발송 완료로 표시하기 전에 전달 프로세스가 비정상 종료됐습니다</translation>
     </message>
     <message>
-        <source>Cause: %1.</source>
-        <translation>원인: %1.</translation>
+        <source>an error kept the relay from marking the email as sent</source>
+        <translation>오류 때문에 전달 프로세스가 이메일을 발송 완료로 표시하지 못했습니다</translation>
     </message>
     <message>
-        <source>Causes: %1.</source>
-        <translation>원인: %1.</translation>
+        <source>the relay crashed after marking the email as sent but before sending it</source>
+        <translation>발송 완료로 표시한 뒤 이메일을 보내기 전에 전달 프로세스가 비정상 종료됐습니다</translation>
     </message>
     <message>
-        <source>a message’s sent status lost in the power cut</source>
-        <translation>전원 차단으로 메시지의 발송 완료 표시가 유실됨</translation>
+        <source>the relay marked the email as sent before sending had succeeded</source>
+        <translation>발송이 성공하기 전에 전달 프로세스가 발송 완료로 표시했습니다</translation>
     </message>
     <message>
-        <source>Cause for %1: %2.</source>
-        <translation>원인(%1): %2.</translation>
+        <source>the power cut undid the commit that marked the email as sent</source>
+        <translation>발송 완료로 표시한 커밋이 전원 차단으로 취소됐습니다</translation>
     </message>
     <message>
-        <source>Causes for %1: %2.</source>
-        <translation>원인(%1): %2.</translation>
+        <source>two relays picked the message before either had marked it as sent</source>
+        <translation>발송 완료로 표시되기 전에 두 전달 프로세스가 같은 메시지를 가져갔습니다</translation>
     </message>
     <message>
-        <source>a deleted or expired record</source>
-        <translation>완료 기록이 삭제되거나 만료됨</translation>
+        <source>the email was sent again</source>
+        <translation>이메일이 다시 발송됐습니다</translation>
     </message>
     <message>
-        <source>keys looked up only in one process’s memory</source>
-        <translation>한 프로세스의 메모리에서만 조회한 키</translation>
+        <source>the charge was made again</source>
+        <translation>결제가 다시 이루어졌습니다</translation>
+    </message>
+    <message>
+        <source>the job was inserted again</source>
+        <translation>작업이 다시 추가됐습니다</translation>
+    </message>
+    <message>
+        <source>it replaced the newer value</source>
+        <translation>더 새로운 값을 덮어썼습니다</translation>
+    </message>
+    <message>
+        <source>the redelivery skipped the work</source>
+        <translation>재전달 때 처리를 건너뛰었습니다</translation>
+    </message>
+    <message>
+        <source>the retry skipped the work</source>
+        <translation>재시도가 처리를 건너뛰었습니다</translation>
+    </message>
+    <message>
+        <source>the email is missing</source>
+        <translation>이메일이 빠졌습니다</translation>
+    </message>
+    <message>
+        <source>the charge is missing</source>
+        <translation>결제가 빠졌습니다</translation>
+    </message>
+    <message>
+        <source>the job is missing</source>
+        <translation>작업이 빠졌습니다</translation>
+    </message>
+    <message>
+        <source>a different payload was processed under the same ID</source>
+        <translation>같은 번호로 다른 내용이 처리됐습니다</translation>
+    </message>
+    <message>
+        <source>%1, so %2</source>
+        <extracomment>A cause and its consequence. Each is a whole clause.</extracomment>
+        <translation>%1. 그래서 %2</translation>
+    </message>
+    <message>
+        <source>%1, and %2</source>
+        <translation>%1. 또 %2</translation>
     </message>
 </context>
 <context>
@@ -2496,6 +2541,18 @@
         <source>The commit is on the disk. Until a checkpoint, SQLite reads its pages from the WAL.</source>
         <translation>커밋이 디스크에 있습니다. 체크포인트 전까지 SQLite는 그 페이지를 WAL에서 읽습니다.</translation>
     </message>
+    <message>
+        <source>%1: before “%2”</source>
+        <translation>%1: ‘%2’ 직전</translation>
+    </message>
+    <message>
+        <source>%1: while appending to the WAL</source>
+        <translation>%1: WAL에 덧붙이는 도중</translation>
+    </message>
+    <message>
+        <source>%1: while writing the database</source>
+        <translation>%1: 데이터베이스에 쓰는 도중</translation>
+    </message>
 </context>
 <context>
     <name>Design</name>
@@ -4061,6 +4118,30 @@
         <source>%1 deleted by another program</source>
         <translation>다른 프로그램이 삭제 %1개</translation>
     </message>
+    <message>
+        <source>job lost in %1</source>
+        <translation>작업 유실 %1건</translation>
+    </message>
+    <message>
+        <source>email lost in %1</source>
+        <translation>이메일 유실 %1건</translation>
+    </message>
+    <message>
+        <source>charge lost in %1</source>
+        <translation>결제 유실 %1건</translation>
+    </message>
+    <message>
+        <source>job duplicated in %1</source>
+        <translation>작업 중복 %1건</translation>
+    </message>
+    <message>
+        <source>email duplicated in %1</source>
+        <translation>이메일 중복 %1건</translation>
+    </message>
+    <message>
+        <source>charge duplicated in %1</source>
+        <translation>결제 중복 %1건</translation>
+    </message>
 </context>
 <context>
     <name>Headline</name>
@@ -4181,10 +4262,6 @@
         <translation>요청 1개, 작업 0개: 처리되지 않았습니다.</translation>
     </message>
     <message>
-        <source>But a client gave up without receiving the result.</source>
-        <translation>하지만 클라이언트가 결과를 받지 못한 채 포기했습니다.</translation>
-    </message>
-    <message>
         <source>No process was killed, so this run does not test recovery.</source>
         <translation>강제 종료된 프로세스가 없으므로 이 실행은 복구를 테스트하지 않았습니다.</translation>
     </message>
@@ -4233,10 +4310,6 @@
         <translation>클라이언트는 응답을 받지 못해 재시도합니다.</translation>
     </message>
     <message>
-        <source>The client retried without causing a duplicate.</source>
-        <translation>재시도했지만 중복은 생기지 않았습니다.</translation>
-    </message>
-    <message>
         <source>1 request, 1 job. The email is still in the outbox.</source>
         <translation>요청 1개에 작업 1개, 메일은 아직 아웃박스에 있습니다.</translation>
     </message>
@@ -4255,14 +4328,6 @@
     <message>
         <source>1 request: %1 of %2 items duplicated.</source>
         <translation>요청 1개의 항목 %2개 중 %1개가 중복입니다.</translation>
-    </message>
-    <message>
-        <source>The client received a success reply.</source>
-        <translation>클라이언트는 성공 응답을 받았습니다.</translation>
-    </message>
-    <message>
-        <source>The record is “in progress”, but no worker is handling it.</source>
-        <translation>기록은 ‘처리 중’인데 처리하는 worker가 없습니다.</translation>
     </message>
     <message>
         <source>1 request, 0 emails: lost.</source>
@@ -4293,28 +4358,12 @@
         <translation>요청 %2개 중 %1개에서 메일이 유실됐습니다.</translation>
     </message>
     <message>
-        <source>A message is still delayed. Deliver it to see the effect.</source>
-        <translation>지연된 메시지가 남아 있습니다. 전달해서 결과를 확인하세요.</translation>
-    </message>
-    <message>
-        <source>PAYLOAD_CONFLICT: same ID, different payload. Rejected.</source>
-        <translation>PAYLOAD_CONFLICT: 번호는 같은데 내용이 달라 거절됐습니다.</translation>
-    </message>
-    <message>
-        <source>EXPIRED: the request is too old. Rejected.</source>
-        <translation>EXPIRED: 너무 오래된 요청이라 거절됐습니다.</translation>
-    </message>
-    <message>
         <source>If a request gets no reply, is it safe to retry?</source>
         <translation>요청에 응답이 없으면 재시도해도 안전할까요?</translation>
     </message>
     <message>
         <source>No verdict: an earlier run left matching rows.</source>
         <translation>판정 불가: 이전 실행이 내용이 같은 행을 남겼습니다.</translation>
-    </message>
-    <message>
-        <source>They have no request ID, so they may be duplicates. Empty the tables and run again.</source>
-        <translation>요청 번호가 없어 중복인지 알 수 없습니다. 테이블을 비우고 다시 실행하세요.</translation>
     </message>
     <message>
         <source>Simulated power cut. At worst, how many emails for this request?</source>
@@ -4373,18 +4422,6 @@
         <translation>큐는 ack를 받지 못해 재전달합니다.</translation>
     </message>
     <message>
-        <source>The redelivery caused no duplicate.</source>
-        <translation>재전달됐지만 중복은 생기지 않았습니다.</translation>
-    </message>
-    <message>
-        <source>The queue received the ack, so it will not redeliver.</source>
-        <translation>큐는 ack를 받았으므로 재전달하지 않습니다.</translation>
-    </message>
-    <message>
-        <source>But the queue stopped redelivering without receiving an ack.</source>
-        <translation>하지만 큐가 ack를 받지 못한 채 재전달을 중단했습니다.</translation>
-    </message>
-    <message>
         <source>Payload conflict: same ID, different payload. Rejected.</source>
         <translation>내용 충돌: 번호는 같은데 내용이 달라 거절됐습니다.</translation>
     </message>
@@ -4411,10 +4448,6 @@
     <message>
         <source>The clients send the same request, so a race may be the cause rather than the crash.</source>
         <translation>클라이언트들이 같은 요청을 보내므로, 원인이 종료가 아니라 경쟁일 수도 있습니다.</translation>
-    </message>
-    <message>
-        <source>Reconciliation had to correct the charges.</source>
-        <translation>대사로 결제를 바로잡아야 했습니다.</translation>
     </message>
     <message>
         <source>The traffic stopped at the size limit of a saved run.</source>
@@ -4453,10 +4486,6 @@
         <translation>요청 1건, 값 1개: 중복이 없습니다.</translation>
     </message>
     <message>
-        <source>Not finished: the relay gave up before the outbox was empty.</source>
-        <translation>미완료: 아웃박스를 다 비우기 전에 전달 프로세스가 포기했습니다.</translation>
-    </message>
-    <message>
         <source>No duplicate so far.</source>
         <translation>아직은 중복이 없습니다.</translation>
     </message>
@@ -4485,16 +4514,8 @@
         <translation>현재 실행에서 직접 한 조작과 시나리오 동작은 빼고 테스트했습니다.</translation>
     </message>
     <message>
-        <source>All %1 kill points have been hit.</source>
-        <translation>종료 지점 %1곳을 모두 테스트했습니다.</translation>
-    </message>
-    <message>
         <source>Requests: %L1. None duplicated or lost.</source>
         <translation>요청 %L1건, 중복도 유실도 없습니다.</translation>
-    </message>
-    <message>
-        <source>The work and its record disagree, so a retry may repeat the work or skip it.</source>
-        <translation>처리한 일과 완료 기록이 어긋나 있어, 재시도가 일을 반복하거나 건너뛸 수 있습니다.</translation>
     </message>
     <message>
         <source>No kill so far, and nothing duplicated or lost.</source>
@@ -4509,36 +4530,12 @@
         <translation>지금까지 강제 종료 %L1번, 중복이나 유실은 없습니다.</translation>
     </message>
     <message>
-        <source>The traffic is still running.</source>
-        <translation>트래픽이 아직 진행 중입니다.</translation>
-    </message>
-    <message>
-        <source>No power cut has been tested.</source>
-        <translation>전원 차단은 테스트하지 않았습니다.</translation>
-    </message>
-    <message>
-        <source>Repeated emails that the receiver discarded: %L1.</source>
-        <translation>받는 쪽이 중복 메일 %L1통을 걸러 냈습니다.</translation>
-    </message>
-    <message>
-        <source>Only one kill point is tested: %1. The others are untested.</source>
-        <translation>테스트한 종료 지점은 하나뿐입니다(%1). 다른 지점은 테스트하지 않았습니다.</translation>
-    </message>
-    <message>
         <source>1 request, 1 email: delivered once.</source>
         <translation>요청 1개에 메일 1통, 한 번만 전달됐습니다.</translation>
     </message>
     <message>
         <source>Only your own kills were tested.</source>
         <translation>직접 종료한 경우만 테스트했습니다.</translation>
-    </message>
-    <message>
-        <source>Only %1 of %2 kill points have been hit.</source>
-        <translation>종료 지점 %2곳 중 %1곳만 테스트했습니다.</translation>
-    </message>
-    <message>
-        <source>The database has no record of it.</source>
-        <translation>데이터베이스에 완료 기록은 없습니다.</translation>
     </message>
     <message>
         <source>1 request: %1.</source>
@@ -4565,30 +4562,6 @@
         <translation>요청 %2개 중 %1개는 재사용된 번호인데도 처리됐습니다.</translation>
     </message>
     <message>
-        <source>The retry was rejected with PAYLOAD_CONFLICT, although it had the same JSON.</source>
-        <translation>재시도의 JSON은 같았지만 PAYLOAD_CONFLICT로 거절되었습니다.</translation>
-    </message>
-    <message>
-        <source>An effect was missing until a later intervention restored it.</source>
-        <translation>유실된 효과를 나중에 따로 복구했습니다.</translation>
-    </message>
-    <message>
-        <source>A client never received its result.</source>
-        <translation>클라이언트가 끝내 결과를 받지 못했습니다.</translation>
-    </message>
-    <message>
-        <source>Another scope makes it another request.</source>
-        <translation>scope가 다르면 별개의 요청입니다.</translation>
-    </message>
-    <message>
-        <source>This run tested one interleaving.</source>
-        <translation>실행 순서 하나만 테스트한 결과입니다.</translation>
-    </message>
-    <message>
-        <source>Not tested: the attempt that crashed had skipped the work.</source>
-        <translation>테스트하지 못함: 종료된 시도는 작업을 건너뛴 상태였습니다.</translation>
-    </message>
-    <message>
         <source>Only kills were tested, not races or message faults.</source>
         <translation>강제 종료만 테스트했고, 경쟁 조건과 메시지 장애는 테스트하지 않았습니다.</translation>
     </message>
@@ -4607,10 +4580,6 @@
     <message>
         <source>%1 of %2 requests: deleted by another program.</source>
         <translation>요청 %2개 중 %1개의 행을 다른 프로그램이 삭제했습니다.</translation>
-    </message>
-    <message>
-        <source>The power cut did not happen.</source>
-        <translation>전원 차단은 일어나지 않았습니다.</translation>
     </message>
     <message>
         <source>Memory and the page cache are gone. The rows shown are from before the cut.</source>
@@ -4665,28 +4634,8 @@
         <translation>지금까지: %1</translation>
     </message>
     <message>
-        <source>%1 in the scope %2</source>
-        <translation>scope %2의 %1</translation>
-    </message>
-    <message>
-        <source>%1 with the payload “%2”</source>
-        <translation>%1 “%2”</translation>
-    </message>
-    <message>
-        <source>%1 from queue %2</source>
-        <translation>큐 %2의 %1</translation>
-    </message>
-    <message>
-        <source>%1 from client %2</source>
-        <translation>클라이언트 %2의 %1</translation>
-    </message>
-    <message>
         <source>Requests so far: %1.</source>
         <translation>현재까지의 처리 결과: %1.</translation>
-    </message>
-    <message>
-        <source>Other requests at risk: %L1.</source>
-        <translation>그 밖에 위험한 요청이 %L1건 있습니다.</translation>
     </message>
     <message>
         <source>No duplicate or loss yet, but 1 request is at risk.</source>
@@ -4701,30 +4650,6 @@
         <translation>요청 1개에 결제 %1건, 그중 %2건은 환불되었습니다.</translation>
     </message>
     <message>
-        <source>The client gave up at the attempt limit (%1).</source>
-        <translation>클라이언트가 시도 한도(%1회)에 이르러 포기했습니다.</translation>
-    </message>
-    <message>
-        <source>The queue gave up at the delivery limit (%1).</source>
-        <translation>큐가 전달 한도(%1회)에 이르러 포기했습니다.</translation>
-    </message>
-    <message>
-        <source>%1 of %2 clients gave up at the attempt limit (%3).</source>
-        <translation>클라이언트 %2개 중 %1개가 시도 한도(%3회)에 이르러 포기했습니다.</translation>
-    </message>
-    <message>
-        <source>%1 of %2 queues gave up at the delivery limit (%3).</source>
-        <translation>큐 %2개 중 %1개가 전달 한도(%3회)에 이르러 포기했습니다.</translation>
-    </message>
-    <message>
-        <source>Clients gave up on %L1 of %L2 requests at the attempt limit (%3).</source>
-        <translation>요청 %L2건 중 %L1건은 시도 한도(%3회)에 이르러 클라이언트가 포기했습니다.</translation>
-    </message>
-    <message>
-        <source>%L1 of %L2 messages reached the delivery limit (%3) without an ack.</source>
-        <translation>메시지 %L2건 중 %L1건은 ack 없이 전달 한도(%3회)에 이르렀습니다.</translation>
-    </message>
-    <message>
         <source>%1: harm in %2 of %3 runs</source>
         <translation>%1: 실행 %3회 중 %2회에서 피해 발생</translation>
     </message>
@@ -4735,18 +4660,6 @@
     <message>
         <source>Some runs did harm, but the kill may not be the cause.</source>
         <translation>일부 실행에서 피해가 생겼지만, 강제 종료가 원인이 아닐 수도 있습니다.</translation>
-    </message>
-    <message>
-        <source>Not tested: nothing crashed at the kill point.</source>
-        <translation>테스트하지 못함: 종료 지점에서 장애가 없었습니다.</translation>
-    </message>
-    <message>
-        <source>Of these, %L1 had no kill.</source>
-        <translation>그중 %L1건은 강제 종료를 겪지 않았습니다.</translation>
-    </message>
-    <message>
-        <source>Requests with an unfinished retry: %L1.</source>
-        <translation>재시도가 끝나지 않은 요청이 %L1건 있습니다.</translation>
     </message>
     <message>
         <source>The database is corrupt.</source>
@@ -4771,10 +4684,6 @@
     <message>
         <source>No verdict: a problem with the computer stopped this run.</source>
         <translation>판정 없음: 컴퓨터에 문제가 생겨 실행이 중단되었습니다.</translation>
-    </message>
-    <message>
-        <source>The level is durable, but that is not enough here.</source>
-        <translation>이 수준은 지속성을 보장하지만, 여기서는 그것만으로 부족합니다.</translation>
     </message>
     <message>
         <source>Each marker shows the worst outcome of a simulated power cut, in %1 mode with synchronous=%2.</source>
@@ -4817,38 +4726,6 @@
         <translation>재시도 후 이 요청의 작업은 몇 개일까요?</translation>
     </message>
     <message>
-        <source>Not tested: the run left its recorded schedule.</source>
-        <translation>테스트하지 못함: 실행이 기록된 실행 순서를 벗어났습니다.</translation>
-    </message>
-    <message>
-        <source>Not tested: the traffic ended before the power cut.</source>
-        <translation>테스트하지 못함: 전원 차단 전에 트래픽이 끝났습니다.</translation>
-    </message>
-    <message>
-        <source>Not tested: no reply was lost.</source>
-        <translation>테스트하지 못함: 유실된 응답이 없습니다.</translation>
-    </message>
-    <message>
-        <source>Not tested: no call to the service failed.</source>
-        <translation>테스트하지 못함: 실패한 서비스 호출이 없습니다.</translation>
-    </message>
-    <message>
-        <source>This cut was lucky: one at another point can do harm at %1.</source>
-        <translation>이번 차단은 운이 좋았습니다. %1에서는 다른 시점의 차단이 피해를 낼 수 있습니다.</translation>
-    </message>
-    <message>
-        <source>No process was killed.</source>
-        <translation>강제 종료된 프로세스는 없습니다.</translation>
-    </message>
-    <message>
-        <source>Not tested: no random kill happened.</source>
-        <translation>테스트하지 못함: 임의 강제 종료가 일어나지 않았습니다.</translation>
-    </message>
-    <message>
-        <source>This cut has a worse outcome than the one shown.</source>
-        <translation>이 차단에는 지금 보는 것보다 나쁜 결과도 있습니다.</translation>
-    </message>
-    <message>
         <source>No power cut so far, and nothing duplicated or lost.</source>
         <translation>아직 전원 차단이 없고, 중복이나 유실도 없습니다.</translation>
     </message>
@@ -4859,14 +4736,6 @@
     <message>
         <source>%L1 retries so far, and nothing duplicated or lost.</source>
         <translation>지금까지 재시도 %L1번, 중복이나 유실은 없습니다.</translation>
-    </message>
-    <message>
-        <source>There was 1 retry, although no worker crashed.</source>
-        <translation>중단된 worker가 없는데도 재시도가 1번 있었습니다.</translation>
-    </message>
-    <message>
-        <source>There were %L1 retries, although no worker crashed.</source>
-        <translation>중단된 worker가 없는데도 재시도가 %L1번 있었습니다.</translation>
     </message>
     <message>
         <source>Nothing was stored, and no success was reported.</source>
@@ -4885,10 +4754,6 @@
         <translation>데이터베이스 파일이 손상되었습니다.</translation>
     </message>
     <message>
-        <source>The same harm happens without this crash, so the kill point is inconclusive.</source>
-        <translation>이 지점에서 중단되지 않아도 같은 피해가 생기므로, 이 종료 지점이 원인인지는 알 수 없습니다.</translation>
-    </message>
-    <message>
         <source>A chosen fault did not happen, or hit only an attempt that had skipped the work.</source>
         <translation>선택한 장애가 일어나지 않았거나, 작업을 건너뛴 시도에서만 일어났습니다.</translation>
     </message>
@@ -4903,6 +4768,30 @@
     <message>
         <source>The result is right only because it was corrected afterwards.</source>
         <translation>나중에 바로잡은 덕분에 결과가 맞을 뿐입니다.</translation>
+    </message>
+    <message>
+        <source>Only one kill point is tested: %1.</source>
+        <translation>테스트한 종료 지점은 하나뿐입니다: %1.</translation>
+    </message>
+    <message>
+        <source>Another outcome of this cut does harm.</source>
+        <translation>이 전원 차단에는 피해가 생기는 결과도 있습니다.</translation>
+    </message>
+    <message>
+        <source>%1 is not durable in %2 mode, so a harmless cut gets no tick.</source>
+        <translation>%2 모드의 %1 수준은 지속성을 보장하지 않으므로, 피해가 없어도 ✓ 표시가 붙지 않습니다.</translation>
+    </message>
+    <message>
+        <source>A run tests only the faults and the interleaving that occurred in it.</source>
+        <translation>한 번의 실행은 그때 일어난 장애와 실행 순서만 테스트합니다.</translation>
+    </message>
+    <message>
+        <source>Another program changed the file, and its changes are counted too.</source>
+        <translation>다른 프로그램이 파일을 바꿨고, 그 변경도 함께 집계됩니다.</translation>
+    </message>
+    <message>
+        <source>Not tested: a chosen fault did not act.</source>
+        <translation>테스트되지 않음: 선택한 장애가 작용하지 않았습니다.</translation>
     </message>
 </context>
 <context>
@@ -5006,6 +4895,61 @@
     <message>
         <source>simulated power cut, which ends the traffic</source>
         <translation>전원 차단(시뮬레이션)으로 트래픽 종료</translation>
+    </message>
+</context>
+<context>
+    <name>LabReport</name>
+    <message>
+        <source>These settings cannot be run.</source>
+        <translation>이 설정으로는 실행할 수 없습니다.</translation>
+    </message>
+    <message>
+        <source>The tables show the last run, which had other settings.</source>
+        <translation>테이블에는 설정이 달랐던 지난 실행이 표시되어 있습니다.</translation>
+    </message>
+    <message>
+        <source>The settings have changed. Run again.</source>
+        <translation>설정이 바뀌었습니다. 다시 실행해 보세요.</translation>
+    </message>
+    <message>
+        <source>What will happen?</source>
+        <translation>어떻게 끝날까요?</translation>
+    </message>
+    <message>
+        <source>Viewing an earlier point in the run.</source>
+        <translation>실행의 이전 시점을 보고 있습니다.</translation>
+    </message>
+    <message>
+        <source>Repeating the run up to the chosen point…</source>
+        <translation>선택한 시점까지 다시 실행하는 중…</translation>
+    </message>
+    <message>
+        <source>The changed settings apply to the next run, not to this one.</source>
+        <translation>바뀐 설정은 이번 실행이 아니라 다음 실행에 적용됩니다.</translation>
+    </message>
+    <message>
+        <source>Paused.</source>
+        <translation>일시 정지 중입니다.</translation>
+    </message>
+    <message>
+        <source>Paused. Click Step to advance one step, or Resume to continue.</source>
+        <translation>일시 정지 상태입니다. ‘한 단계’나 ‘계속’을 누르세요.</translation>
+    </message>
+    <message>
+        <source>Press Page Down to continue.</source>
+        <translation>계속하려면 Page Down을 누르세요.</translation>
+    </message>
+    <message>
+        <source>Start the course</source>
+        <translation>학습 과정 시작</translation>
+    </message>
+    <message>
+        <source>Lesson: %1</source>
+        <translation>수업: %1</translation>
+    </message>
+    <message>
+        <source>What is shown below is the last run. %1</source>
+        <translation>아래는 지난 실행입니다. %1</translation>
     </message>
 </context>
 <context>
@@ -6428,10 +6372,6 @@
         <translation>이제 실행을 끝까지 진행하세요.</translation>
     </message>
     <message>
-        <source>Without a crash, a retry or a race, even an unsafe design does the work once.</source>
-        <translation>비정상 종료, 재시도, 경쟁이 없으면 안전하지 않은 설계도 작업을 한 번만 처리합니다.</translation>
-    </message>
-    <message>
         <source>The result is judged when the run has ended</source>
         <translation>결과는 실행이 끝나면 판정합니다</translation>
     </message>
@@ -6924,30 +6864,6 @@
 <context>
     <name>PowerCutOutcomes</name>
     <message>
-        <source>the OS had already written everything back</source>
-        <translation>운영체제가 이미 모두 디스크에 반영함</translation>
-    </message>
-    <message>
-        <source>rows of the unfinished commit survived</source>
-        <translation>끝나지 않은 커밋의 행이 남음</translation>
-    </message>
-    <message>
-        <source>the writes had not reached the disk</source>
-        <translation>쓰기가 디스크에 반영되지 않음</translation>
-    </message>
-    <message>
-        <source>only some writes reached the disk</source>
-        <translation>쓰기의 일부만 디스크에 반영됨</translation>
-    </message>
-    <message>
-        <source>the journal rolled the commit back</source>
-        <translation>남은 저널 때문에 커밋이 롤백됨</translation>
-    </message>
-    <message>
-        <source>partial writes damaged the file</source>
-        <translation>일부만 반영된 쓰기가 파일을 손상시킴</translation>
-    </message>
-    <message>
         <source>No committed row was lost.</source>
         <translation>커밋된 행은 하나도 유실되지 않았습니다.</translation>
     </message>
@@ -6980,22 +6896,6 @@
         <translation>재시작 직후: 작업 %1개, 완료 기록 %2개. 최종: 작업 %3개, 완료 기록 %4개.</translation>
     </message>
     <message>
-        <source>1 outcome found (sampled)</source>
-        <translation>찾은 결과 1가지 (표본 검사)</translation>
-    </message>
-    <message>
-        <source>%1 outcomes found (sampled)</source>
-        <translation>찾은 결과 %1가지 (표본 검사)</translation>
-    </message>
-    <message>
-        <source>Only 1 outcome is possible</source>
-        <translation>가능한 결과는 한 가지뿐입니다</translation>
-    </message>
-    <message>
-        <source>%1 outcomes are possible</source>
-        <translation>가능한 결과 %1가지</translation>
-    </message>
-    <message>
         <source>A sample of the possible disk states was tested (%L1); other outcomes may exist.</source>
         <translation>가능한 디스크 상태 중 일부(%L1개)만 검사했으므로 다른 결과도 있을 수 있습니다.</translation>
     </message>
@@ -7008,52 +6908,8 @@
         <translation>가능한 결과를 나열한 것이며 확률이 아닙니다.</translation>
     </message>
     <message>
-        <source>this outcome is fine, but a worse one is possible</source>
-        <translation>이 결과는 문제없지만 더 나쁜 결과도 가능함</translation>
-    </message>
-    <message>
-        <source>the commit was lost, and the retry repaired it</source>
-        <translation>커밋이 유실되었지만 재시도로 복구됨</translation>
-    </message>
-    <message>
-        <source>the cut lost no committed row</source>
-        <translation>커밋된 행은 유실되지 않음</translation>
-    </message>
-    <message>
-        <source>no committed row was lost, and the client retried</source>
-        <translation>커밋된 행은 유실되지 않았고 클라이언트가 재시도함</translation>
-    </message>
-    <message>
-        <source>the commit was lost, and the redelivery repaired it</source>
-        <translation>커밋이 유실되었지만 재전달로 복구됨</translation>
-    </message>
-    <message>
-        <source>no committed row was lost, and the queue redelivered</source>
-        <translation>커밋된 행은 유실되지 않았고 큐가 재전달함</translation>
-    </message>
-    <message>
         <source>at least one request not done</source>
         <translation>처리되지 않은 요청 있음</translation>
-    </message>
-    <message>
-        <source>Earlier result: the power cut, before the later actions</source>
-        <translation>이전 결과: 추가 조작 전의 전원 차단</translation>
-    </message>
-    <message>
-        <source>COMMIT returned without an fsync of its pages</source>
-        <translation>페이지를 fsync하지 않은 채 COMMIT이 반환됨</translation>
-    </message>
-    <message>
-        <source>nothing had been committed yet, so durability was not tested</source>
-        <translation>아직 커밋된 것이 없어 지속성은 테스트되지 않았습니다</translation>
-    </message>
-    <message>
-        <source>no committed row was lost, and unanswered requests were retried</source>
-        <translation>커밋된 행은 유실되지 않았고, 응답을 받지 못한 요청은 재시도되었습니다</translation>
-    </message>
-    <message>
-        <source>nothing had been committed before the cut</source>
-        <translation>전원 차단 전에 커밋된 내용 없음</translation>
     </message>
     <message>
         <source>Nothing had been committed yet, so durability was not tested.</source>
@@ -7084,12 +6940,32 @@
         <translation>전원 차단 시뮬레이션(%1).</translation>
     </message>
     <message>
-        <source>Simulated power cut, %1: %2.</source>
-        <translation>전원 차단 시뮬레이션(%1): %2.</translation>
+        <source>commits kept</source>
+        <translation>커밋 보존</translation>
     </message>
     <message>
-        <source>; </source>
-        <translation>. </translation>
+        <source>written in time</source>
+        <translation>제때 기록됨</translation>
+    </message>
+    <message>
+        <source>unfinished commit kept</source>
+        <translation>진행 중이던 커밋 보존</translation>
+    </message>
+    <message>
+        <source>pages not written</source>
+        <translation>페이지 미기록</translation>
+    </message>
+    <message>
+        <source>pages partly written</source>
+        <translation>페이지 일부만 기록</translation>
+    </message>
+    <message>
+        <source>journal came back</source>
+        <translation>저널이 되살아남</translation>
+    </message>
+    <message>
+        <source>partial writes</source>
+        <translation>일부만 기록됨</translation>
     </message>
 </context>
 <context>
@@ -8212,10 +8088,6 @@
     <message>
         <source>Another connection is open, as on any busy server, so closing the database does not sync it.</source>
         <translation>실제 서버처럼 다른 연결이 열려 있어서, 데이터베이스를 닫아도 fsync가 호출되지 않습니다.</translation>
-    </message>
-    <message>
-        <source>The deleted journal reappears and rolls back the last commit. Use PRAGMA synchronous=EXTRA, or WAL mode with FULL.</source>
-        <translation>삭제한 저널이 되살아나 마지막 커밋이 롤백됩니다. PRAGMA synchronous=EXTRA를 쓰거나 WAL 모드에서 FULL을 쓰세요.</translation>
     </message>
     <message>
         <source>The process is killed during %1.</source>
@@ -9664,6 +9536,242 @@
     <message>
         <source>It is not valid UTF-8. Download it again, or save it in Excel as “CSV UTF-8”.</source>
         <translation>올바른 UTF-8 파일이 아닙니다. 다시 내려받거나 Excel에서 ‘CSV UTF-8’ 형식으로 저장하세요.</translation>
+    </message>
+    <message>
+        <source>The deleted journal reappears and rolls back the last commit. Use WAL mode with synchronous=FULL or, on Linux, PRAGMA synchronous=EXTRA.</source>
+        <translation>삭제한 저널이 되살아나 마지막 커밋이 롤백됩니다. WAL 모드에서 synchronous=FULL을 쓰거나, Linux라면 PRAGMA synchronous=EXTRA를 쓰세요.</translation>
+    </message>
+</context>
+<context>
+    <name>Reason</name>
+    <message>
+        <source>%1 in the scope %2</source>
+        <translation>scope %2의 %1</translation>
+    </message>
+    <message>
+        <source>%1 with the payload “%2”</source>
+        <translation>%1 “%2”</translation>
+    </message>
+    <message>
+        <source>%1 from queue %2</source>
+        <translation>큐 %2의 %1</translation>
+    </message>
+    <message>
+        <source>%1 from client %2</source>
+        <translation>클라이언트 %2의 %1</translation>
+    </message>
+    <message>
+        <source>the worker crashed before it had stored anything</source>
+        <translation>아무것도 저장하기 전에 worker가 비정상 종료됐습니다</translation>
+    </message>
+    <message>
+        <source>an error rolled back the uncommitted job, so only one was committed</source>
+        <translation>커밋 전의 작업이 오류로 롤백되어 하나만 커밋됐습니다</translation>
+    </message>
+    <message>
+        <source>the crash rolled back the uncommitted job, so another delivery made the only one</source>
+        <translation>커밋 전의 작업이 비정상 종료로 롤백되어, 다른 전달이 만든 작업 하나만 남았습니다</translation>
+    </message>
+    <message>
+        <source>the crash rolled back the uncommitted job, so another attempt made the only one</source>
+        <translation>커밋 전의 작업이 비정상 종료로 롤백되어, 다른 시도가 만든 작업 하나만 남았습니다</translation>
+    </message>
+    <message>
+        <source>the unique key rejected the second record, so its job was rolled back</source>
+        <translation>고유 키가 두 번째 완료 기록을 거부해서 그 작업도 롤백됐습니다</translation>
+    </message>
+    <message>
+        <source>a later delivery found the message ID already stored, so it inserted no job</source>
+        <translation>나중 전달이 이미 저장된 메시지 번호를 찾아서 작업을 추가하지 않았습니다</translation>
+    </message>
+    <message>
+        <source>a later attempt found the request ID already stored, so it inserted no job</source>
+        <translation>나중 시도가 이미 저장된 요청 번호를 찾아서 작업을 추가하지 않았습니다</translation>
+    </message>
+    <message>
+        <source>another worker found the key in progress, so it did not start the work</source>
+        <translation>다른 worker는 키가 처리 중인 것을 보고 처리를 시작하지 않았습니다</translation>
+    </message>
+    <message>
+        <source>another worker took over the expired lease and finished the work</source>
+        <translation>다른 worker가 만료된 임대를 넘겨받아 처리를 마쳤습니다</translation>
+    </message>
+    <message>
+        <source>the relay sent the email again, and the receiver discarded it by its ID</source>
+        <translation>전달 프로세스가 이메일을 다시 보냈지만 받는 쪽이 메시지 번호로 걸러 냈습니다</translation>
+    </message>
+    <message>
+        <source>the second call had the same key, so the payment service did not charge again</source>
+        <translation>두 번째 호출의 키가 같아서 결제 서비스가 다시 결제하지 않았습니다</translation>
+    </message>
+    <message>
+        <source>the same value was set again, which is idempotent</source>
+        <translation>같은 값을 다시 설정했고, 이 연산은 멱등입니다</translation>
+    </message>
+    <message>
+        <source>the email stayed in the outbox until a later pass of the relay sent it</source>
+        <translation>이메일이 아웃박스에 남아 있다가 전달 프로세스의 다음 회차에 발송됐습니다</translation>
+    </message>
+    <message>
+        <source>%L1 of %L2 messages reached the delivery limit (%3) without an ack</source>
+        <translation>메시지 %L2건 중 %L1건이 ack 없이 전달 한도(%3)에 도달했습니다</translation>
+    </message>
+    <message>
+        <source>clients gave up on %L1 of %L2 requests at the attempt limit (%3)</source>
+        <translation>클라이언트가 요청 %L2건 중 %L1건을 시도 한도(%3)에서 포기했습니다</translation>
+    </message>
+    <message>
+        <source>a queue gave up at the delivery limit (%1) without an ack</source>
+        <translation>큐가 ack를 받지 못한 채 전달 한도(%1)에서 포기했습니다</translation>
+    </message>
+    <message>
+        <source>a client gave up at the attempt limit (%1) without a result</source>
+        <translation>클라이언트가 결과를 받지 못한 채 시도 한도(%1)에서 포기했습니다</translation>
+    </message>
+    <message>
+        <source>no random kill happened</source>
+        <translation>임의 강제 종료가 한 번도 일어나지 않았습니다</translation>
+    </message>
+    <message>
+        <source>the run left its recorded schedule</source>
+        <translation>실행이 기록된 실행 순서를 벗어났습니다</translation>
+    </message>
+    <message>
+        <source>the traffic ended before the power cut</source>
+        <translation>전원 차단 전에 트래픽이 끝났습니다</translation>
+    </message>
+    <message>
+        <source>no reply was lost</source>
+        <translation>유실된 응답이 없습니다</translation>
+    </message>
+    <message>
+        <source>no call to the service failed</source>
+        <translation>실패한 외부 호출이 없습니다</translation>
+    </message>
+    <message>
+        <source>the worker that crashed had skipped the work</source>
+        <translation>비정상 종료된 worker는 처리를 건너뛴 상태였습니다</translation>
+    </message>
+    <message>
+        <source>nothing crashed at the kill point</source>
+        <translation>종료 지점에서 종료된 프로세스가 없습니다</translation>
+    </message>
+    <message>
+        <source>they have no request ID and may be duplicates, so empty the tables and run again</source>
+        <translation>요청 번호가 없어 중복인지 알 수 없으니 테이블을 비우고 다시 실행하세요</translation>
+    </message>
+    <message>
+        <source>an earlier run already did this request, so use another ID or empty the tables</source>
+        <translation>이전 실행이 이미 처리한 요청이니 다른 번호를 쓰거나 테이블을 비우세요</translation>
+    </message>
+    <message>
+        <source>nothing failed, so this run does not test a retry</source>
+        <translation>장애가 없었으므로 이 실행은 재시도를 테스트하지 않습니다</translation>
+    </message>
+    <message>
+        <source>the kills hit only %1 of %2 kill points</source>
+        <translation>종료 지점 %2곳 중 %1곳에서만 강제 종료가 일어났습니다</translation>
+    </message>
+    <message>
+        <source>a message is still delayed, so deliver it to see its effect</source>
+        <translation>지연된 메시지가 남아 있으니 전달해서 결과를 확인하세요</translation>
+    </message>
+    <message>
+        <source>the relay gave up before the outbox was empty</source>
+        <translation>아웃박스가 비기 전에 전달 프로세스가 포기했습니다</translation>
+    </message>
+    <message>
+        <source>reconciliation had to correct the charges</source>
+        <translation>대사로 결제를 바로잡아야 했습니다</translation>
+    </message>
+    <message>
+        <source>an effect was missing until a later action restored it</source>
+        <translation>빠져 있던 효과가 나중의 조작으로 복구됐습니다</translation>
+    </message>
+    <message>
+        <source>the request had no record and was too old, so the server rejected it with EXPIRED</source>
+        <translation>완료 기록이 없고 너무 오래된 요청이라 서버가 EXPIRED로 거절했습니다</translation>
+    </message>
+    <message>
+        <source>the ID was already stored with another payload, so the answer was PAYLOAD_CONFLICT</source>
+        <translation>같은 번호가 다른 내용으로 저장되어 있어 PAYLOAD_CONFLICT로 거절했습니다</translation>
+    </message>
+    <message>
+        <source>another scope makes it another request</source>
+        <translation>scope가 다르면 다른 요청입니다</translation>
+    </message>
+    <message>
+        <source>nothing had been committed yet, so durability was not tested</source>
+        <translation>아직 커밋된 것이 없어 지속성은 테스트되지 않았습니다</translation>
+    </message>
+    <message>
+        <source>the cut undid a commit, and a redelivery did the work again</source>
+        <translation>전원 차단으로 커밋이 취소됐고, 재전달 때 다시 처리됐습니다</translation>
+    </message>
+    <message>
+        <source>the cut undid a commit, and a retry did the work again</source>
+        <translation>전원 차단으로 커밋이 취소됐고, 재시도가 다시 처리했습니다</translation>
+    </message>
+    <message>
+        <source>the work and its record disagree, so a retry may repeat the work or skip it</source>
+        <translation>작업과 완료 기록이 어긋나 있어 재시도가 처리를 반복하거나 건너뛸 수 있습니다</translation>
+    </message>
+    <message>
+        <source>no worker crashed, but retries were sent: %L1</source>
+        <translation>비정상 종료된 worker가 없는데도 재시도가 %L1번 있었습니다</translation>
+    </message>
+    <message>
+        <source>In %1 mode, %2 does not fsync the journal’s deletion, so the simulated cut brought it back and undid the commit.</source>
+        <translation>%1 모드의 %2 수준은 저널 삭제를 fsync하지 않아서, 전원 차단(시뮬레이션) 뒤 저널이 되살아나 커밋이 취소됐습니다.</translation>
+    </message>
+    <message>
+        <source>In %1 mode at %2, the journal was still valid after the simulated cut, so SQLite undid the commit.</source>
+        <translation>%1 모드의 %2 수준에서 전원 차단(시뮬레이션) 뒤에도 저널이 유효해서 SQLite가 커밋을 취소했습니다.</translation>
+    </message>
+    <message>
+        <source>In %1 mode, %2 lets COMMIT return without an fsync, so the simulated cut lost rows that were only in the page cache.</source>
+        <translation>%1 모드의 %2 수준은 fsync 없이 COMMIT을 끝내므로, 페이지 캐시에만 있던 행이 전원 차단(시뮬레이션)으로 사라졌습니다.</translation>
+    </message>
+    <message>
+        <source>In %1 mode at %2, only some unsynced pages had reached the disk, so the simulated cut lost rows.</source>
+        <translation>%1 모드의 %2 수준에서 fsync하지 않은 페이지가 일부만 디스크에 기록되어, 전원 차단(시뮬레이션)으로 행이 사라졌습니다.</translation>
+    </message>
+    <message>
+        <source>In %1 mode at %2, the simulated cut tore the unsynced journal, and recovery copied its damaged pages into the database.</source>
+        <translation>%1 모드의 %2 수준에서 fsync하지 않은 저널이 전원 차단(시뮬레이션)으로 깨졌고, 복구 과정이 그 페이지를 데이터베이스에 덮어썼습니다.</translation>
+    </message>
+    <message>
+        <source>In %1 mode at %2, only some unsynced writes reached the disk before the simulated cut.</source>
+        <translation>%1 모드의 %2 수준에서 fsync하지 않은 쓰기가 전원 차단(시뮬레이션) 전에 일부만 디스크에 기록됐습니다.</translation>
+    </message>
+    <message>
+        <source>In %1 mode at %2, a commit survived the simulated cut only because the OS had already written it.</source>
+        <translation>%1 모드의 %2 수준에서 커밋이 전원 차단(시뮬레이션)을 견딘 것은 운영체제가 마침 먼저 기록했기 때문입니다.</translation>
+    </message>
+    <message>
+        <source>In %1 mode, %2 makes a commit durable before COMMIT returns, so the simulated cut undid none.</source>
+        <translation>%1 모드의 %2 수준은 COMMIT이 끝나기 전에 디스크에 기록하므로, 전원 차단(시뮬레이션)으로 취소된 커밋이 없습니다.</translation>
+    </message>
+    <message>
+        <source>for %1, %2</source>
+        <translation>%1: %2</translation>
+    </message>
+    <message>
+        <source>in this order, %1</source>
+        <translation>이 실행 순서에서는 %1</translation>
+    </message>
+    <message>
+        <source>%1 (simulated cut; %2, %3).</source>
+        <extracomment>Makes a sentence of a clause.</extracomment>
+        <translation>%1(전원 차단 시뮬레이션, %2, %3).</translation>
+    </message>
+    <message>
+        <source>%1.</source>
+        <translation>%1.</translation>
+    </message>
+    <message>
+        <source>the retry wrote the same JSON differently, and got PAYLOAD_CONFLICT</source>
+        <translation>재시도가 같은 JSON을 다르게 적어 보내서 PAYLOAD_CONFLICT로 거절됐습니다</translation>
     </message>
 </context>
 <context>
@@ -11146,10 +11254,6 @@
         <translation>`submit()`은 응답을 문자열로 반환하고, 파일의 마지막 줄이 이를 출력합니다</translation>
     </message>
     <message>
-        <source>`PRAGMA synchronous` controls fsync, and must be set before the transaction begins. With the default, `FULL`, the deleted journal can reappear and roll back the last commit. `EXTRA` syncs the directory after the deletion, which prevents that. With `PRAGMA journal_mode=WAL`, `FULL` is enough.</source>
-        <translation>fsync는 `PRAGMA synchronous`로 제어하며, 트랜잭션을 시작하기 전에 설정해야 합니다. 기본값인 `FULL`에서는 삭제된 저널이 다시 나타나 마지막 커밋이 롤백될 수 있습니다. `EXTRA`는 삭제한 뒤에도 디렉터리를 fsync하여 이를 막습니다. `PRAGMA journal_mode=WAL`에서는 `FULL`로 충분합니다.</translation>
-    </message>
-    <message>
         <source>Send exactly one email for each job.</source>
         <translation>작업마다 메일을 정확히 한 통 보내세요.</translation>
     </message>
@@ -11376,6 +11480,10 @@
     <message>
         <source>This handler deduplicates retries and survives crashes, but it has a race condition. On the tab “Try it”, press “Send and step” twice, then step the two processes so that both insert a job.</source>
         <translation>이 핸들러는 재시도의 중복을 제거하고 비정상 종료도 견디지만, 경쟁 조건이 있습니다. ‘직접 실행’ 탭에서 ‘보내고 단계 실행’을 두 번 누른 뒤, 두 프로세스가 모두 작업을 넣도록 진행해 보세요.</translation>
+    </message>
+    <message>
+        <source>`PRAGMA synchronous` controls fsync, and must be set before the transaction begins. With the default, `FULL`, the deleted journal can reappear and roll back the last commit. On Linux, `EXTRA` syncs the directory after the deletion, which prevents that. With `PRAGMA journal_mode=WAL`, `FULL` is enough.</source>
+        <translation>fsync는 `PRAGMA synchronous`로 제어하며, 트랜잭션을 시작하기 전에 설정해야 합니다. 기본값인 `FULL`에서는 삭제된 저널이 다시 나타나 마지막 커밋이 롤백될 수 있습니다. Linux에서 `EXTRA`는 삭제한 뒤에도 디렉터리를 fsync하여 이를 막습니다. `PRAGMA journal_mode=WAL`에서는 `FULL`로 충분합니다.</translation>
     </message>
 </context>
 <context>
@@ -11625,6 +11733,81 @@
     <message>
         <source>no key is in progress</source>
         <translation>처리 중인 키 없음</translation>
+    </message>
+</context>
+<context>
+    <name>Suggestion</name>
+    <message>
+        <source>a receiver that deduplicates</source>
+        <translation>받는 쪽의 중복 제거</translation>
+    </message>
+    <message>
+        <source>retry with the same ID</source>
+        <translation>같은 번호로 재시도</translation>
+    </message>
+    <message>
+        <source>exponential backoff</source>
+        <translation>지수 백오프</translation>
+    </message>
+    <message>
+        <source>Next: another kill breaks it</source>
+        <translation>다음: 다른 강제 종료에는 실패</translation>
+    </message>
+    <message>
+        <source>Next: a kill breaks it</source>
+        <translation>다음: 강제 종료에는 실패</translation>
+    </message>
+    <message>
+        <source>Next: another race breaks it</source>
+        <translation>다음: 다른 경쟁에는 실패</translation>
+    </message>
+    <message>
+        <source>Next: a race breaks it</source>
+        <translation>다음: 경쟁에는 실패</translation>
+    </message>
+    <message>
+        <source>Next: another power cut breaks it</source>
+        <translation>다음: 다른 전원 차단에는 실패</translation>
+    </message>
+    <message>
+        <source>Next: a power cut breaks it</source>
+        <translation>다음: 전원 차단에는 실패</translation>
+    </message>
+    <message>
+        <source>Next: a reused ID breaks it</source>
+        <translation>다음: 번호 재사용에는 실패</translation>
+    </message>
+    <message>
+        <source>Next: a retry after expiry breaks it</source>
+        <translation>다음: 만료 뒤 재시도에는 실패</translation>
+    </message>
+    <message>
+        <source>All five hold with default clients and retention: try traffic</source>
+        <translation>기본 클라이언트·보관 설정에서 다섯 장애 모두 견딤: 트래픽 실행</translation>
+    </message>
+    <message>
+        <source>Fix: %1</source>
+        <translation>해결: %1</translation>
+    </message>
+    <message>
+        <source>Run a failure that the search has found for this design and level</source>
+        <translation>탐색이 이 설계와 수준에서 찾은 실패를 실행합니다</translation>
+    </message>
+    <message>
+        <source>Let five clients send continuously while workers are killed at random points</source>
+        <translation>클라이언트 5개가 요청을 계속 보내는 동안 worker를 임의 지점에서 강제 종료합니다</translation>
+    </message>
+    <message>
+        <source>Repeat the fault with this change, which a run in the background has already tried</source>
+        <translation>이렇게 바꾸고 같은 장애를 다시 일으킵니다. 백그라운드 실행으로 미리 확인한 변경입니다.</translation>
+    </message>
+    <message>
+        <source>Traffic</source>
+        <translation>트래픽</translation>
+    </message>
+    <message>
+        <source>Counterexample</source>
+        <translation>반례</translation>
     </message>
 </context>
 <context>
@@ -12171,10 +12354,6 @@
     <message>
         <source>never delivered</source>
         <translation>끝내 미전달</translation>
-    </message>
-    <message>
-        <source>changes this request’s rows</source>
-        <translation>이 요청의 행을 변경</translation>
     </message>
     <message>
         <source>before the email</source>
@@ -13163,10 +13342,6 @@
         <translation>재사용된 번호 수락</translation>
     </message>
     <message>
-        <source>inconclusive</source>
-        <translation>원인 불확실</translation>
-    </message>
-    <message>
         <source>half done</source>
         <translation>일부만 처리</translation>
     </message>
@@ -13360,10 +13535,6 @@
     <message>
         <source>relay</source>
         <translation>전달 프로세스</translation>
-    </message>
-    <message>
-        <source>Why</source>
-        <translation>이유</translation>
     </message>
     <message>
         <source>no rows</source>
@@ -13564,380 +13735,8 @@
 <context>
     <name>Why</name>
     <message>
-        <source>Nothing has been run yet</source>
-        <translation>아직 실행하지 않았습니다</translation>
-    </message>
-    <message>
-        <source>The run is in progress</source>
-        <translation>실행이 진행 중입니다</translation>
-    </message>
-    <message>
-        <source>No effect was duplicated or lost</source>
-        <translation>중복되거나 유실된 효과가 없습니다</translation>
-    </message>
-    <message>
-        <source>Another program changed the file. Its changes are counted too, so the result reflects both.</source>
-        <translation>다른 프로그램이 파일을 변경했습니다. 결과에는 양쪽의 변경이 모두 반영됩니다.</translation>
-    </message>
-    <message>
-        <source>An effect was duplicated</source>
-        <translation>효과가 중복되었습니다</translation>
-    </message>
-    <message>
-        <source>An effect was lost</source>
-        <translation>효과가 유실되었습니다</translation>
-    </message>
-    <message>
-        <source>A reused ID was accepted</source>
-        <translation>재사용된 번호를 수락했습니다</translation>
-    </message>
-    <message>
-        <source>Choose a design and a kill point, and press Run. A real worker process is killed there, and the client retries.</source>
-        <translation>설계와 종료 지점을 고르고 ‘실행’을 누르세요. 실제 worker 프로세스가 그 지점에서 강제 종료되고, 클라이언트가 재시도합니다.</translation>
-    </message>
-    <message>
-        <source>What survives a power cut</source>
-        <translation>전원 차단 뒤에 남는 것</translation>
-    </message>
-    <message>
-        <source>A power cut ends every process and empties the page cache. Only writes that have reached the disk survive, and only fsync guarantees that they have. Emails and charges are not undone.</source>
-        <translation>전원이 끊기면 모든 프로세스가 종료되고 페이지 캐시가 비워집니다. 디스크에 반영된 쓰기만 남으며, 반영을 보장하는 것은 fsync뿐입니다. 메일과 결제는 취소되지 않습니다.</translation>
-    </message>
-    <message>
-        <source>What survives a crash</source>
-        <translation>비정상 종료 뒤에 남는 것</translation>
-    </message>
-    <message>
-        <source>When a process is killed, its committed writes survive and its open transaction is rolled back. Emails and charges are not undone. A client that gets no reply cannot tell how far its request got.</source>
-        <translation>프로세스가 강제 종료되면 커밋한 쓰기는 남고, 열려 있던 트랜잭션은 롤백됩니다. 메일과 결제는 취소되지 않습니다. 응답을 받지 못한 클라이언트는 요청이 어디까지 처리되었는지 알 수 없습니다.</translation>
-    </message>
-    <message>
-        <source>A client that gets no reply cannot tell how far its request got, so it retries. The server must then recognise the work that it has already done.</source>
-        <translation>응답을 받지 못한 클라이언트는 요청이 어디까지 처리되었는지 알 수 없으므로 재시도합니다. 이때 서버는 이미 처리한 일을 식별할 수 있어야 합니다.</translation>
-    </message>
-    <message>
-        <source>A reused ID was rejected</source>
-        <translation>재사용된 번호 거절</translation>
-    </message>
-    <message>
-        <source>A request ID that comes with a different payload is another request, not a retry. Rejecting it with PAYLOAD_CONFLICT is correct, and corresponds to HTTP status 422.</source>
-        <translation>요청 번호가 같아도 내용이 다르면 재시도가 아니라 다른 요청입니다. PAYLOAD_CONFLICT로 거절하는 것이 올바른 동작이며, HTTP 상태 코드 422에 해당합니다.</translation>
-    </message>
-    <message>
-        <source>A retry was rejected</source>
-        <translation>거절된 재시도</translation>
-    </message>
-    <message>
-        <source>Two payloads can be equal as JSON but differ as text. A server that compares the text rejects such a retry with PAYLOAD_CONFLICT, so the client never gets its result.</source>
-        <translation>두 요청 내용이 JSON으로는 같아도 텍스트로는 다를 수 있습니다. 텍스트를 비교하는 서버는 이런 재시도를 PAYLOAD_CONFLICT로 거절하므로, 클라이언트는 끝내 결과를 받지 못합니다.</translation>
-    </message>
-    <message>
-        <source>Deleted by another program</source>
-        <translation>다른 프로그램이 삭제함</translation>
-    </message>
-    <message>
-        <source>Rows that another program deletes after the success reply do not count against the design.</source>
-        <translation>성공 응답 뒤에 다른 프로그램이 삭제한 행은 설계의 결함으로 보지 않습니다.</translation>
-    </message>
-    <message>
-        <source>More than one cause</source>
-        <translation>여러 가지 원인</translation>
-    </message>
-    <message>
-        <source>Done once, with no record</source>
-        <translation>한 번 처리, 완료 기록 없음</translation>
-    </message>
-    <message>
-        <source>Not done</source>
-        <translation>처리 안 됨</translation>
-    </message>
-    <message>
-        <source>A request that leaves no effect and gets no success reply is not done, but it is not lost either: nothing was promised, and the client can send it again.</source>
-        <translation>효과도 없고 성공 응답도 받지 못한 요청은 처리되지 않았을 뿐 유실된 것은 아닙니다. 서버가 약속한 것이 없고, 클라이언트가 다시 보낼 수 있기 때문입니다.</translation>
-    </message>
-    <message>
-        <source>The database is corrupt</source>
-        <translation>데이터베이스 손상</translation>
-    </message>
-    <message>
-        <source>A database that fails SQLite’s integrity check cannot be trusted, so no request is judged. This can happen if only some of a commit’s writes reach the disk, or if another program damages the file.</source>
-        <translation>SQLite의 무결성 검사에 실패한 데이터베이스는 신뢰할 수 없으므로 어떤 요청도 판정하지 않습니다. 커밋의 쓰기 중 일부만 디스크에 반영되거나 다른 프로그램이 파일을 훼손하면 이렇게 될 수 있습니다.</translation>
-    </message>
-    <message>
-        <source>Only partly done</source>
-        <translation>일부만 처리됨</translation>
-    </message>
-    <message>
-        <source>No deduplication</source>
-        <translation>중복 제거 없음</translation>
-    </message>
-    <message>
-        <source>Work without a record</source>
-        <translation>완료 기록이 없는 작업</translation>
-    </message>
-    <message>
-        <source>The key is stored in another place</source>
-        <translation>다른 곳에 저장된 키</translation>
-    </message>
-    <message>
-        <source>A retry with a new request ID</source>
-        <translation>새 요청 번호로 보낸 재시도</translation>
-    </message>
-    <message>
-        <source>The record was deleted</source>
-        <translation>삭제된 완료 기록</translation>
-    </message>
-    <message>
-        <source>A record that was not durable</source>
-        <translation>디스크에 남지 않은 완료 기록</translation>
-    </message>
-    <message>
-        <source>The cache lost its keys</source>
-        <translation>캐시에서 사라진 키</translation>
-    </message>
-    <message>
-        <source>Deduplication in memory</source>
-        <translation>메모리에 의존한 중복 제거</translation>
-    </message>
-    <message>
-        <source>A race condition</source>
-        <translation>경쟁 조건</translation>
-    </message>
-    <message>
-        <source>A lease expired too early</source>
-        <translation>너무 일찍 만료된 임대</translation>
-    </message>
-    <message>
-        <source>A crash between an effect and its record</source>
-        <translation>효과 발생 후 기록 전의 비정상 종료</translation>
-    </message>
-    <message>
-        <source>An error between an effect and its record</source>
-        <translation>효과 발생 후 기록 전의 오류</translation>
-    </message>
-    <message>
-        <source>A crash between the record and its effect</source>
-        <translation>기록 후 효과 발생 전의 비정상 종료</translation>
-    </message>
-    <message>
-        <source>An error between the record and its effect</source>
-        <translation>기록 후 효과 발생 전의 오류</translation>
-    </message>
-    <message>
-        <source>Success reported too early</source>
-        <translation>너무 일찍 보낸 성공 응답</translation>
-    </message>
-    <message>
-        <source>A key that is stuck in progress</source>
-        <translation>‘처리 중’에 머무는 키</translation>
-    </message>
-    <message>
-        <source>A commit that was not durable</source>
-        <translation>디스크에 남지 않은 커밋</translation>
-    </message>
-    <message>
-        <source>An older write arrived late</source>
-        <translation>뒤늦게 도착한 이전 쓰기</translation>
-    </message>
-    <message>
-        <source>The payload was not compared</source>
-        <translation>요청 내용을 비교하지 않음</translation>
-    </message>
-    <message>
-        <source>A refund by reconciliation</source>
-        <translation>대사에 따른 환불</translation>
-    </message>
-    <message>
-        <source>A message ID was reused</source>
-        <translation>재사용된 메시지 번호</translation>
-    </message>
-    <message>
-        <source>The steps skip an effect</source>
-        <translation>효과를 건너뛰는 단계 구성</translation>
-    </message>
-    <message>
-        <source>Recorded before the call succeeded</source>
-        <translation>호출이 성공하기 전에 기록함</translation>
-    </message>
-    <message>
-        <source>Repaired afterwards</source>
-        <translation>사후 복구</translation>
-    </message>
-    <message>
-        <source>An effect was missing or duplicated until reconciliation or a manual retry corrected it. A correction compensates for the harm; it does not prevent it.</source>
-        <translation>효과가 누락되거나 중복되었다가 대사 또는 수동 재시도로 바로잡혔습니다. 사후 복구는 피해를 보상할 뿐 예방하지는 못합니다.</translation>
-    </message>
-    <message>
-        <source>Rows from an earlier run</source>
-        <translation>이전 실행이 남긴 행</translation>
-    </message>
-    <message>
-        <source>A job or email without a request ID cannot be traced to its request, so a matching one from an earlier run may be a duplicate. Empty the tables and run again.</source>
-        <translation>요청 번호가 없는 작업이나 메일은 어느 요청에서 생겼는지 알 수 없으므로, 이전 실행이 같은 내용을 남겼다면 중복일 수 있습니다. 테이블을 비우고 다시 실행하세요.</translation>
-    </message>
-    <message>
-        <source>Not finished</source>
-        <translation>미완료</translation>
-    </message>
-    <message>
-        <source>A delayed message or an email in the outbox can still change the outcome, so there is no final verdict yet.</source>
-        <translation>지연된 메시지나 아웃박스에 남은 메일 때문에 결과가 바뀔 수 있어, 아직 최종 판정을 내릴 수 없습니다.</translation>
-    </message>
-    <message>
-        <source>Some kill points are untested</source>
-        <translation>일부 종료 지점은 테스트 안 됨</translation>
-    </message>
-    <message>
-        <source>Random kills test only the kill points that they hit. Let the traffic run for longer to test the others.</source>
-        <translation>무작위 강제 종료로는 실제로 종료가 일어난 지점만 테스트됩니다. 나머지 지점도 테스트하려면 트래픽을 더 오래 실행하세요.</translation>
-    </message>
-    <message>
-        <source>No result for the client</source>
-        <translation>결과를 받지 못한 클라이언트</translation>
-    </message>
-    <message>
-        <source>No fault was tested</source>
-        <translation>테스트한 장애 없음</translation>
-    </message>
-    <message>
-        <source>Without a crash, a retry or a race, even an unsafe design does the work once. Choose a kill point and run again.</source>
-        <translation>비정상 종료도 재시도도 경쟁도 없으면 안전하지 않은 설계도 일을 한 번만 처리합니다. 종료 지점을 고르고 다시 실행하세요.</translation>
-    </message>
-    <message>
-        <source>Without a durable record, the server cannot reliably detect a retry. A request is then done once only as long as no further attempt is processed.</source>
-        <translation>완료 기록이 지속적으로 저장되지 않으면 서버는 재시도를 확실히 식별할 수 없습니다. 지금은 한 번만 처리되었지만, 재시도가 오면 다시 처리될 수 있습니다.</translation>
-    </message>
-    <message>
-        <source>Until its last fsync, a power cut can undo a commit. With synchronous=EXTRA, or FULL in WAL mode, a commit is durable when COMMIT returns.</source>
-        <translation>마지막 fsync 전에는 전원 차단으로 커밋이 취소될 수 있습니다. synchronous=EXTRA이거나 WAL 모드의 FULL이면 COMMIT이 반환될 때 지속성이 보장됩니다.</translation>
-    </message>
-    <message>
-        <source>An effect that is permanent before its record happens at least once. A job and its record can be committed atomically, in one transaction.</source>
-        <translation>완료 기록보다 먼저 확정되는 효과는 최소 한 번 일어납니다. 작업과 완료 기록은 한 트랜잭션으로 원자적으로 커밋할 수 있습니다.</translation>
-    </message>
-    <message>
-        <source>An effect that is permanent before its record happens at least once. An email or a charge cannot join a transaction, so its receiver must deduplicate by an ID or key.</source>
-        <translation>완료 기록보다 먼저 확정되는 효과는 최소 한 번 일어납니다. 메일이나 결제는 트랜잭션에 넣을 수 없으므로, 받는 쪽이 번호나 키로 중복을 제거해야 합니다.</translation>
-    </message>
-    <message>
-        <source>An effect that comes after its record happens at most once. Commit the job and its record atomically, in one transaction.</source>
-        <translation>완료 기록보다 나중에 오는 효과는 최대 한 번 일어납니다. 작업과 완료 기록을 한 트랜잭션으로 원자적으로 커밋하세요.</translation>
-    </message>
-    <message>
-        <source>An effect that comes after its record happens at most once. Record only the intent first, and mark it as done after the call has succeeded.</source>
-        <translation>완료 기록보다 나중에 오는 효과는 최대 한 번 일어납니다. 먼저 할 일만 기록해 두고, 호출이 성공한 뒤에 완료로 표시하세요.</translation>
-    </message>
-    <message>
-        <source>This is a check-then-act race. Let only one relay claim a message, or let the receiver deduplicate by its ID.</source>
-        <translation>확인 후 행동 경쟁 조건입니다. 전달 프로세스 하나만 메시지를 가져가게 하거나, 수신 측이 번호로 중복을 제거하게 하세요.</translation>
-    </message>
-    <message>
-        <source>This is a check-then-act race. Take the write lock before the lookup, or let a unique key reject the second attempt before its effect is permanent.</source>
-        <translation>확인 후 행동 경쟁 조건입니다. 조회 전에 쓰기 잠금을 잡거나, 효과가 확정되기 전에 고유 키가 두 번째 시도를 거부하게 하세요.</translation>
-    </message>
-    <message>
-        <source>A lease frees a key only if a retry with the same payload arrives after it has expired.</source>
-        <translation>임대는 만료된 뒤에 내용이 같은 재시도가 와야 키를 풀어 줍니다.</translation>
-    </message>
-    <message>
-        <source>A reserved key keeps other attempts out, even if its holder has ended. A lease would let a later attempt take it over.</source>
-        <translation>예약된 키는 예약한 시도가 끝난 뒤에도 다른 시도를 막습니다. 임대가 있으면 나중 시도가 키를 넘겨받을 수 있습니다.</translation>
-    </message>
-    <message>
-        <source>One run tests only the faults and the interleaving that occurred in it.</source>
-        <translation>한 번의 실행은 그때 일어난 장애와 실행 순서만 테스트합니다.</translation>
-    </message>
-    <message>
-        <source>To make a request idempotent, look up its ID before the effect, and store a record with the effect.</source>
-        <translation>요청을 멱등하게 만들려면 효과를 내기 전에 요청 번호를 조회하고, 완료 기록을 효과와 함께 저장하세요.</translation>
-    </message>
-    <message>
-        <source>Every version of a server must store the record together with the effect.</source>
-        <translation>서버의 모든 버전이 완료 기록을 효과와 함께 저장해야 합니다.</translation>
-    </message>
-    <message>
-        <source>Deduplication works only if every attempt looks for the idempotency key where the others store it.</source>
-        <translation>중복 제거는 모든 시도가 같은 곳에 멱등성 키를 저장하고 조회할 때만 작동합니다.</translation>
-    </message>
-    <message>
-        <source>The request ID is the idempotency key. A client must create it once, and send it unchanged with every attempt.</source>
-        <translation>요청 번호가 곧 멱등성 키입니다. 클라이언트는 번호를 한 번만 만들고 모든 시도에 그대로 보내야 합니다.</translation>
-    </message>
-    <message>
-        <source>A request is idempotent only while its key is retained. Keep keys for longer than any client may retry, or reject older requests.</source>
-        <translation>요청은 키를 보관하는 동안에만 멱등합니다. 클라이언트가 재시도할 수 있는 기간보다 오래 보관하거나, 그보다 오래된 요청은 거부하세요.</translation>
-    </message>
-    <message>
-        <source>If the holder of an expired lease is only slow, two attempts do the work. Fencing rejects its commit, but cannot undo an email or a charge.</source>
-        <translation>임대가 만료된 시도가 느렸을 뿐이라면 두 시도가 같은 일을 합니다. 펜싱은 그 시도의 커밋을 거부하지만, 메일이나 결제는 되돌리지 못합니다.</translation>
-    </message>
-    <message>
-        <source>An error does not mean that nothing happened.</source>
-        <translation>오류가 났다고 아무 일도 없었던 것은 아닙니다.</translation>
-    </message>
-    <message>
-        <source>A success reply or an ack is a promise: whoever receives it stops retrying. Finish the work first, and then reply.</source>
-        <translation>성공 응답이나 ack는 약속입니다. 받은 쪽은 재시도를 멈춥니다. 일을 먼저 끝낸 뒤에 응답하세요.</translation>
-    </message>
-    <message>
-        <source>Setting a value is idempotent, but the order of writes still matters. A version check rejects a write that is not based on the current value.</source>
-        <translation>값 설정은 멱등하지만 쓰기 순서는 여전히 중요합니다. 버전 확인은 현재 값에 기반하지 않은 쓰기를 거부합니다.</translation>
-    </message>
-    <message>
-        <source>The same ID with a different payload is another request, not a retry. Store the payload with the key, and reject a mismatch.</source>
-        <translation>번호가 같아도 내용이 다르면 재시도가 아니라 다른 요청입니다. 내용을 키와 함께 저장하고, 다르면 거부하세요.</translation>
-    </message>
-    <message>
-        <source>Reconciliation refunds each charge that has no record, even a valid one. Keep records until their charges have been reconciled.</source>
-        <translation>대사는 완료 기록이 없는 결제를 정상 결제까지 모두 환불합니다. 대사가 끝날 때까지 완료 기록을 보관하세요.</translation>
-    </message>
-    <message>
-        <source>A power cut can undo an outbox row whose email was sent, and the next message then gets its ID. Make the commit durable before the relay sends.</source>
-        <translation>메일을 이미 보낸 아웃박스 행이 전원 차단으로 사라지면 다음 메시지가 그 번호를 받습니다. 전달 프로세스가 보내기 전에 커밋의 지속성을 보장하세요.</translation>
-    </message>
-    <message>
-        <source>A design loses work without any fault if it has no step for the effect, or if a lookup finds the record that the same attempt has just stored.</source>
-        <translation>효과를 내는 단계가 없거나, 같은 시도가 방금 저장한 기록을 조회에서 찾는 설계는 장애 없이도 작업을 잃습니다.</translation>
-    </message>
-    <message>
-        <source>Nothing repeats a call once the work is recorded as done. Record it only after the service has confirmed it.</source>
-        <translation>완료로 기록한 뒤에는 아무도 호출을 반복하지 않습니다. 서비스가 확인해 준 뒤에만 기록하세요.</translation>
-    </message>
-    <message>
-        <source>A run tests a fault only if that fault hits an attempt that is doing the work.</source>
-        <translation>장애가 실제로 일하는 시도에 일어나야 그 장애를 테스트한 것입니다.</translation>
-    </message>
-    <message>
-        <source>A client that gives up or is rejected cannot tell from that whether its request took effect.</source>
-        <translation>포기했거나 거부당한 클라이언트는 그것만으로 요청이 반영됐는지 알 수 없습니다.</translation>
-    </message>
-    <message>
-        <source>The simulated copy is corrupt</source>
-        <translation>시뮬레이션용 사본이 손상됐습니다</translation>
-    </message>
-    <message>
-        <source>This request took effect once</source>
-        <translation>이 요청은 한 번 반영됐습니다</translation>
-    </message>
-    <message>
-        <source>Rows from elsewhere are involved, so no cause is named. Empty the tables and run again.</source>
-        <translation>다른 곳에서 온 행이 섞여 있어 원인을 밝히지 않습니다. 테이블을 비우고 다시 실행하세요.</translation>
-    </message>
-    <message>
-        <source>A fault that was set did not act</source>
-        <translation>설정한 장애가 일어나지 않았습니다</translation>
-    </message>
-    <message>
-        <source>This run does not isolate one cause, so none is named.</source>
-        <translation>이 실행만으로는 원인을 하나로 가려낼 수 없어 밝히지 않습니다.</translation>
-    </message>
-    <message>
-        <source>A cache loses its keys when it restarts. Store the idempotency key in the same database and transaction as the effect, and look it up there.</source>
-        <translation>캐시는 재시작하면 키를 잃습니다. 멱등성 키는 효과와 같은 데이터베이스, 같은 트랜잭션에 저장하고 그곳에서 조회하세요.</translation>
-    </message>
-    <message>
-        <source>Memory ends with its process, and other processes cannot read it. Store the idempotency key in the database, in the same transaction as the effect, and look it up there.</source>
-        <translation>메모리는 프로세스와 함께 사라지고, 다른 프로세스는 읽을 수 없습니다. 멱등성 키는 효과와 같은 트랜잭션으로 데이터베이스에 저장하고 그곳에서 조회하세요.</translation>
+        <source>What happened</source>
+        <translation>일어난 일</translation>
     </message>
 </context>
 <context>
@@ -14861,12 +14660,16 @@
         <translation>%1 (표시 중)</translation>
     </message>
     <message>
-        <source>(jobs at restart: %L1)</source>
-        <translation>(재시작 시 작업 %L1개)</translation>
+        <source>%1, jobs at restart: %L2</source>
+        <translation>%1, 재시작 시 작업 %L2건</translation>
     </message>
     <message>
-        <source>(at restart: jobs %L1, records %L2)</source>
-        <translation>(재시작 시 작업 %L1개, 완료 기록 %L2개)</translation>
+        <source>%1, at restart: jobs %L2, records %L3</source>
+        <translation>%1, 재시작 시 작업 %L2건·기록 %L3건</translation>
+    </message>
+    <message>
+        <source>Possible outcomes of the power cut</source>
+        <translation>전원 차단의 가능한 결과</translation>
     </message>
 </context>
 <context>
@@ -15172,10 +14975,6 @@
         <source>Compare the levels</source>
         <translation>수준 비교</translation>
     </message>
-    <message>
-        <source>Counterexample</source>
-        <translation>반례</translation>
-    </message>
 </context>
 <context>
     <name>retrylab::DurabilityView</name>
@@ -15439,12 +15238,12 @@
         <translation>단계 도중의 장애</translation>
     </message>
     <message>
-        <source>Move the kill point into a step, before one of SQLite’s file operations</source>
-        <translation>종료 지점을 단계 안쪽, SQLite의 파일 연산 직전으로 옮깁니다</translation>
-    </message>
-    <message>
         <source>PRAGMA journal_mode: how SQLite makes a commit atomic</source>
         <translation>PRAGMA journal_mode: SQLite가 커밋의 원자성을 보장하는 방식입니다</translation>
+    </message>
+    <message>
+        <source>Move the kill point into a commit, between SQLite’s file operations</source>
+        <translation>종료 지점을 커밋 안, SQLite의 파일 연산 사이로 옮깁니다</translation>
     </message>
 </context>
 <context>
@@ -15955,14 +15754,6 @@ MIT 라이선스로 배포합니다. Qt는 GNU LGPL 버전 3에 따라 사용합
 <context>
     <name>retrylab::KillPointField</name>
     <message>
-        <source>outcomes appear after a run</source>
-        <translation>실행하면 지점별 결과가 나옵니다</translation>
-    </message>
-    <message>
-        <source>outcomes are hidden for now</source>
-        <translation>결과를 잠시 가렸습니다</translation>
-    </message>
-    <message>
         <source>Outcome after the retry:</source>
         <translation>재시도한 뒤의 결과 예측:</translation>
     </message>
@@ -16003,18 +15794,6 @@ MIT 라이선스로 배포합니다. Qt는 GNU LGPL 버전 3에 따라 사용합
         <translation>종료 지점 없이 실행합니다</translation>
     </message>
     <message>
-        <source>a race has no outcome per point</source>
-        <translation>경쟁에는 지점별 결과가 없습니다</translation>
-    </message>
-    <message>
-        <source>too many requests for outcomes</source>
-        <translation>요청이 많아 결과 생략</translation>
-    </message>
-    <message>
-        <source>run it to see the outcome</source>
-        <translation>실행하면 결과를 볼 수 있음</translation>
-    </message>
-    <message>
         <source>worst outcome of a run</source>
         <translation>실행했을 때 최악의 결과</translation>
     </message>
@@ -16031,12 +15810,8 @@ MIT 라이선스로 배포합니다. Qt는 GNU LGPL 버전 3에 따라 사용합
         <translation>예측 %2개 중 %1개 적중</translation>
     </message>
     <message>
-        <source>traffic has no outcome per point</source>
-        <translation>트래픽에는 지점별 결과가 없습니다</translation>
-    </message>
-    <message>
-        <source>outcomes appear after a kill</source>
-        <translation>강제 종료해 보면 결과가 나옵니다</translation>
+        <source>the harm also happens without a crash</source>
+        <translation>강제 종료 없이도 생기는 피해</translation>
     </message>
 </context>
 <context>
@@ -16186,65 +15961,6 @@ MIT 라이선스로 배포합니다. Qt는 GNU LGPL 버전 3에 따라 사용합
     <message>
         <source>Lab files, lectures, runs and class downloads (*.sqlite *.retrylab *.html *.zip)</source>
         <translation>실험 파일, 강의, 실행 기록, 학급 제출물 (*.sqlite *.retrylab *.html *.zip)</translation>
-    </message>
-</context>
-<context>
-    <name>retrylab::LabNarrator</name>
-    <message>
-        <source>Repeating the run up to the chosen point…</source>
-        <translation>선택한 시점까지 다시 실행하는 중…</translation>
-    </message>
-    <message>
-        <source>What will happen?</source>
-        <translation>어떻게 끝날까요?</translation>
-    </message>
-    <message>
-        <source>The settings have changed. Run again.</source>
-        <translation>설정이 바뀌었습니다. 다시 실행해 보세요.</translation>
-    </message>
-    <message>
-        <source>Viewing an earlier point in the run.</source>
-        <translation>실행의 이전 시점을 보고 있습니다.</translation>
-    </message>
-    <message>
-        <source>Paused. Click Step to advance one step, or Resume to continue.</source>
-        <translation>일시 정지 상태입니다. ‘한 단계’나 ‘계속’을 누르세요.</translation>
-    </message>
-    <message>
-        <source>Press Page Down to continue.</source>
-        <translation>계속하려면 Page Down을 누르세요.</translation>
-    </message>
-    <message>
-        <source>These settings cannot be run.</source>
-        <translation>이 설정으로는 실행할 수 없습니다.</translation>
-    </message>
-    <message>
-        <source>Viewing an earlier point. The changed settings apply to the next run.</source>
-        <translation>이전 시점을 보고 있습니다. 바뀐 설정은 다음 실행에 적용됩니다.</translation>
-    </message>
-    <message>
-        <source>The changed settings apply to the next run, not to this one.</source>
-        <translation>바뀐 설정은 이번 실행이 아니라 다음 실행에 적용됩니다.</translation>
-    </message>
-    <message>
-        <source>Paused.</source>
-        <translation>일시 정지 중입니다.</translation>
-    </message>
-    <message>
-        <source>Viewing an earlier point. The rows shown are from before the cut.</source>
-        <translation>이전 시점을 보고 있습니다. 표시된 행은 전원 차단 전의 상태입니다.</translation>
-    </message>
-    <message>
-        <source>This cut was lucky: the level is durable, but the design fails at another cut.</source>
-        <translation>이번에는 운이 좋았습니다. 이 수준은 지속성을 보장하지만, 다른 시점에 전원이 끊기면 이 설계는 실패합니다.</translation>
-    </message>
-    <message>
-        <source>What is shown below is the last run. %1</source>
-        <translation>아래에는 지난 실행이 표시되어 있습니다. %1</translation>
-    </message>
-    <message>
-        <source>The tables show the last run, which had other settings.</source>
-        <translation>테이블에는 설정이 달랐던 지난 실행이 표시되어 있습니다.</translation>
     </message>
 </context>
 <context>
@@ -17321,93 +17037,6 @@ any level</source>
     </message>
 </context>
 <context>
-    <name>retrylab::NextStepController</name>
-    <message>
-        <source>Try the fix</source>
-        <translation>고친 설계로 실행</translation>
-    </message>
-    <message>
-        <source>Run again with %1</source>
-        <translation>%1 수준으로 다시 실행</translation>
-    </message>
-    <message>
-        <source>Repeat the fault with the design “%1” and a receiver that deduplicates</source>
-        <translation>“%1” 설계에서 받는 쪽의 중복 제거를 켜고 같은 장애를 재현합니다</translation>
-    </message>
-    <message>
-        <source>Repeat the fault with the design “%1”</source>
-        <translation>“%1” 설계로 같은 장애를 재현합니다</translation>
-    </message>
-    <message>
-        <source>Back to the result</source>
-        <translation>결과로 돌아가기</translation>
-    </message>
-    <message>
-        <source>Go to the end of the run</source>
-        <translation>실행의 끝으로 이동합니다</translation>
-    </message>
-    <message>
-        <source>Try live traffic</source>
-        <translation>실시간 트래픽 해 보기</translation>
-    </message>
-    <message>
-        <source>Let five clients send continuously while workers are killed at random points</source>
-        <translation>클라이언트 5개가 요청을 계속 보내는 동안 worker를 임의 지점에서 강제 종료합니다</translation>
-    </message>
-    <message>
-        <source>Kill anywhere</source>
-        <translation>임의 지점에서 종료</translation>
-    </message>
-    <message>
-        <source>Repeat the traffic with kills at every kill point</source>
-        <translation>모든 종료 지점을 대상으로 트래픽을 다시 실행합니다</translation>
-    </message>
-    <message>
-        <source>Try traffic without the fix</source>
-        <translation>결함 있는 설계로 트래픽 실행</translation>
-    </message>
-    <message>
-        <source>Run live traffic with the faulty design “%1”</source>
-        <translation>결함이 있는 ‘%1’ 설계로 실시간 트래픽을 실행합니다</translation>
-    </message>
-    <message>
-        <source>Start the course</source>
-        <translation>학습 과정 시작</translation>
-    </message>
-    <message>
-        <source>Learn when it is safe to retry, step by step</source>
-        <translation>언제 재시도해도 안전한지 차근차근 배웁니다</translation>
-    </message>
-    <message>
-        <source>Repeat the power cut at the cheapest level that is durable at every cut in %1 mode</source>
-        <translation>%1 모드에서 어느 시점에 끊겨도 지속성이 보장되는 수준 중 비용이 가장 적은 것으로 전원 차단을 반복합니다</translation>
-    </message>
-    <message>
-        <source>Run the cut that breaks it</source>
-        <translation>실패하는 시점으로 실행</translation>
-    </message>
-    <message>
-        <source>Run a power cut at which this design fails, with this journal mode and level</source>
-        <translation>같은 저널 모드와 수준에서 이 설계가 실패하는 전원 차단을 실행합니다</translation>
-    </message>
-    <message>
-        <source>Try traffic with my settings</source>
-        <translation>내 설정으로 트래픽 보내기</translation>
-    </message>
-    <message>
-        <source>Leave these temporary settings, and run live traffic with “%1”</source>
-        <translation>임시 설정을 끝내고 ‘%1’ 설계로 실시간 트래픽을 실행합니다</translation>
-    </message>
-    <message>
-        <source>Compare with backoff</source>
-        <translation>백오프를 넣어 비교</translation>
-    </message>
-    <message>
-        <source>Repeat the traffic with a backoff that starts at %1 ms</source>
-        <translation>%1ms에서 시작하는 백오프로 트래픽을 다시 실행합니다</translation>
-    </message>
-</context>
-<context>
     <name>retrylab::NoticeBar</name>
     <message>
         <source>Close</source>
@@ -17605,6 +17234,14 @@ any level</source>
     <message>
         <source>Rewind every panel to the moment of the crash</source>
         <translation>모든 패널을 장애가 난 순간으로 되감습니다</translation>
+    </message>
+    <message>
+        <source>Back to the result</source>
+        <translation>결과로 돌아가기</translation>
+    </message>
+    <message>
+        <source>Go to the end of the run</source>
+        <translation>실행의 끝으로 이동합니다</translation>
     </message>
 </context>
 <context>
@@ -19019,10 +18656,6 @@ any level</source>
         <translation>COMMIT 시간의 중앙값입니다. 측정한 디스크: %1.</translation>
     </message>
     <message>
-        <source>Which setting is safe?</source>
-        <translation>어느 설정이 안전할까요?</translation>
-    </message>
-    <message>
         <source>Click a cell to see its worst cut. A killed process loses no commit at any setting.</source>
         <translation>칸을 클릭하면 최악의 차단 시점을 볼 수 있습니다. 프로세스만 강제 종료될 때는 어느 설정에서도 커밋이 유실되지 않습니다.</translation>
     </message>
@@ -19065,6 +18698,10 @@ any level</source>
     <message>
         <source>The worst outcome of any cut, and the fsyncs per commit. The job and its record are in one COMMIT.</source>
         <translation>모든 차단 시점 중 최악의 결과와 커밋당 fsync 횟수입니다. 작업과 완료 기록은 단일 COMMIT으로 저장합니다.</translation>
+    </message>
+    <message>
+        <source>Which setting is safe on Linux?</source>
+        <translation>Linux에서는 어느 설정이 안전할까요?</translation>
     </message>
 </context>
 <context>
@@ -20382,10 +20019,6 @@ any level</source>
     <message>
         <source>Explains the outcome of the selected request, and its cause if one is known.</source>
         <translation>선택한 요청의 결과를 설명하고, 원인이 확인되었으면 원인도 설명합니다.</translation>
-    </message>
-    <message>
-        <source>Open the lesson</source>
-        <translation>수업 열기</translation>
     </message>
 </context>
 <context>

@@ -414,9 +414,8 @@ function drawTrace(where, side, words, ...before) {
         traceViews[side].show(eventsAt(shown.at, side), eventsAt(shown.reached, side), shown.row?.side === side ? shown.row.index : -1);
 }
 
-function explanation({why}, texts, words) {
-    const [title, ...paragraphs] = isOver() ? why.map(i => texts[i]) : [words.recording, words.aboutRecording];
-    return el('section', {className: 'why'}, el('h2', {}, words.why), el('h3', {}, title), ...paragraphs.map(text => el('p', {}, text)));
+function aboutRecording(words) {
+    return isOver() ? null : el('section', {className: 'about'}, el('h2', {}, words.recording), el('p', {}, words.aboutRecording));
 }
 
 function drawRails(texts, words) {
@@ -432,7 +431,7 @@ function drawRun(texts, words) {
     const tables = hasTables ? tablesAt(shown.run, shown.at, only).map(one => table(one, words, one.name, marked)) : [];
     const [, after] = grids ? trafficAt(grids, shown.at).captions : []; // Of a pair, only the later run has rows.
     show(parts.beside, after ? el('h2', {className: 'later-run'}, texts[after[0]]) : null,
-         storage(storageAt(evidence(), shown.at), texts, words), el('div', {className: 'tables'}, ...tables), explanation(result(), texts, words));
+         storage(storageAt(evidence(), shown.at), texts, words), el('div', {className: 'tables'}, ...tables), aboutRecording(words));
     parts.happened.hidden = isTraffic() ? request < 0 : !hasTimeline && !shown.requests.has(shown.run);
     if (isTraffic())
         tables.forEach(scrollToNotableRow);
@@ -461,8 +460,7 @@ function drawComparison(texts, words) {
         show(whole, above, trace, below);
         show(above, el('h2', {}, texts[own.headings[Number(isOver())]]),
              isOver() ? el('p', {className: `outcome ${tone}`}, el('b', {}, texts[text]), ` ${texts[detail]}`) : null);
-        show(below, storage(storageAt(own, count), texts, words), el('div', {className: 'tables'}, ...tables.map(one => table(one, words, one.name + side))),
-             isOver() ? explanation(own.result, texts, words) : null);
+        show(below, storage(storageAt(own, count), texts, words), el('div', {className: 'tables'}, ...tables.map(one => table(one, words, one.name + side))));
         trace.hidden = !hasTimeline;
         drawTrace(trace, side, words);
     });

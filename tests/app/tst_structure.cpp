@@ -34,7 +34,7 @@ class TestStructure : public QObject
         {"app",
          {{"cli"},
           {"classroom"},
-          {"handlers"},
+          {"advice", "handlers"},
           {"course"},
           {"export"},
           {"guarantees"},

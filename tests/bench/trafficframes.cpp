@@ -28,8 +28,8 @@ int main(int argc, char *argv[])
     });
     camera.start(700);
     window.findChild<QAction *>("run")->trigger();
-    lab.waitUntil([&lab] { return scoreOf(lab.now()).duplicate >= 2; });
-    window.view().findChild<QAbstractButton *>("nextStep")->click(); // Try the fix.
+    lab.waitUntil([&] { return scoreOf(lab.now()).duplicate >= 2 && window.view().report().suggestion; });
+    window.view().findChild<QAbstractButton *>("nextStep")->click();
     lab.waitUntil([&] { return lab.now().experiment().design != experiment.design && scoreOf(lab.now()).once >= 24; });
     return isSaved ? 0 : 1;
 }

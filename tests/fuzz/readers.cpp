@@ -12,6 +12,7 @@
 #include "fuzz/mutation.h"
 #include "model/design/designfile.h"
 #include "trace/runalignment.h"
+#include "narration/headline.h"
 #include "narration/why.h"
 #include "simulation/engine/replayer.h"
 #include "simulation/lab/lab.h"
@@ -295,7 +296,7 @@ void readRunFile(Chance &chance)
         Moment moment(run.recording.experiment);
         for (const Event &event : run.recording.events) {
             moment.apply(event);
-            demand(!explain(moment).title.isEmpty(), "nothing to say", json);
+            demand(!headlineOf(moment).text.isEmpty() && !explain(moment).paragraphs.contains(QString()), "nothing to say", json);
         }
         const RunAlignment clock(run.recording, chance.oneOf(samples));
         clock.sentenceIn(clock.columnCount());
@@ -391,7 +392,7 @@ void readEditedDatabases(Chance &chance)
         WorkerPool pool(WorkerPool::defaultProgram(), 0, false);
         Run run(experiment, path, pool);
         run.start();
-        demand(!explain(run.timeline().latest()).title.isEmpty(), "nothing to say", edits);
+        demand(!headlineOf(run.timeline().latest()).text.isEmpty() && !explain(run.timeline().latest()).paragraphs.contains(QString()), "nothing to say", edits);
     } else if (const auto services = OutsideFile::open(path); check(services)) {
         check((*services)->look());
         check((*services)->charge("k", "r"));
@@ -424,7 +425,7 @@ void runWithUnrulyWorkers(Chance &chance)
         loop.exec();
     // Whatever it was told, the lab can show it, at every moment.
     for (qsizetype i = 0; i <= run.timeline().events().size(); ++i)
-        demand(!explain(run.timeline().at(i)).title.isEmpty(), "nothing to say");
+        demand(!headlineOf(run.timeline().at(i)).text.isEmpty() && !explain(run.timeline().at(i)).paragraphs.contains(QString()), "nothing to say");
     rowsSince({experiment, {}, run.timeline().events()});
 }
 

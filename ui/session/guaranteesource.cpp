@@ -90,9 +90,6 @@ void GuaranteeSource::releaseCheck()
 void GuaranteeSource::advance()
 {
     QList<GuaranteeCheck> missing = sharedGuaranteeCache().fill(m_table);
-    missing.removeIf([this](const GuaranteeCheck &check) {
-        return m_wantsOnlyPowerCuts && check != GuaranteeCheck::of(CheckKind::PowerCuts, check.design, m_table.settings);
-    });
     GuaranteeTable urgent{m_table.settings, m_table.rows};
     urgent.rows.removeIf([this](const DesignGuarantees &row) { return row.design.id != m_urgentDesign; });
     if (const QList<GuaranteeCheck> first = sharedGuaranteeCache().fill(urgent); !first.isEmpty())

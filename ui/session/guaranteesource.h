@@ -20,8 +20,6 @@ public:
 
     /// Sets the designs and settings. A running check continues only if the new table needs it too.
     void setTable(const GuaranteeTable &pending);
-    /// Leaves every other cell pending, and looks for no cure.
-    void searchOnlyPowerCuts() { m_wantsOnlyPowerCuts = true; }
     /// From the next table on, the other rows wait until this design's are complete.
     void setUrgentDesign(const QString &id) { m_urgentDesign = id; }
     /// It searches only while it is active. Deactivation emits no signal, because a window also hides its widgets while it is
@@ -47,7 +45,7 @@ private:
     GuaranteeTable m_table;
     std::optional<GuaranteeCheck> m_running;
     FailedWork m_failure; ///< Stops the search until it is retried, the table changes or the source is activated again.
-    bool m_isActive = false, m_isSearching = false, m_wantsOnlyPowerCuts = false;
+    bool m_isActive = false, m_isSearching = false;
     bool m_needsLoading = true, m_isLoading = false;
     ScratchRunner m_runner;
 };

@@ -101,13 +101,10 @@ qint64 largestRetryBurst(const QList<Event> &events)
     return largest;
 }
 
-/// A lesson has no headline, so the explanation starts with it.
 Why explainWithResult(const Moment &moment)
 {
-    Why why = explain(moment);
-    if (const Headline headline = headlineOf(moment); headline.kind != Headline::Kind::Ask)
-        why.paragraphs.prepend(headline.whole());
-    return why;
+    const Headline headline = headlineOf(moment);
+    return {{}, headline.kind == Headline::Kind::Ask ? QStringList() : QStringList{headline.whole()}};
 }
 
 } // namespace

@@ -38,11 +38,6 @@ QString decisionsText(const Question &question, const PuzzleState &state)
     return most ? count + u' ' + LessonText::tr("(★ for at most %1)").arg(*most) : count;
 }
 
-bool hadNoFault(const std::optional<Judgement> &judgement)
-{
-    return judgement && judgement->qualifier == Qualifier::NoFault;
-}
-
 Headline headlineOfWin(const Question &question, const PuzzleState &state, bool followsSolution)
 {
     QString result = headlineOf(state.moment).whole();
@@ -70,10 +65,8 @@ Headline puzzleHeadline(const Question &question, const PuzzleState &state, cons
     if (state.isWon)
         return headlineOfWin(question, state, followsSolution);
     Headline headline = headlineOf(state.moment);
-    if (state.isOver()) { // The note about a run without a fault asks for a kill, which the puzzle may not allow.
-        return {Headline::Kind::Verdict, LessonText::tr("The run ended without reaching the goal."),
-                hadNoFault(headline.verdict) ? headline.text : headline.whole()};
-    }
+    if (state.isOver())
+        return {Headline::Kind::Verdict, LessonText::tr("The run ended without reaching the goal."), headline.whole()};
     QStringList sentences{headline.detail, lastMoveText(state, recording)};
     if (state.wasLastMoveDecision)
         sentences << LessonText::tr("That counted as a decision.");
@@ -81,18 +74,6 @@ Headline puzzleHeadline(const Question &question, const PuzzleState &state, cons
         sentences << LessonText::tr("Now play the run to its end.");
     headline.detail = joinedSentences(sentences);
     return headline;
-}
-
-std::optional<Why> puzzleExplanation(const PuzzleState &state)
-{
-    Why why = state.isOver() && !state.isWon ? explain(state.moment) : Why();
-    if (!why.verdict)
-        return std::nullopt;
-    if (hadNoFault(why.verdict)) // The Lab's paragraph refers to its kill points.
-        why.paragraphs.last() = LessonText::tr("Without a crash, a retry or a race, even an unsafe design does the work once.");
-    why.verdict.reset(); // It is about the server, and a tick would look like a win.
-    why.lesson.clear();
-    return why;
 }
 
 QStringList puzzleProgress(const Question &question, const PuzzleState &state)

@@ -2,15 +2,12 @@
 
 #include "course/puzzles/puzzle.h"
 #include "narration/headline.h"
-#include "narration/why.h"
 
 // How a play of a break task is going, in the current language.
 namespace retrylab {
 
 /// `recording` is that of the state. A win that follows the solution gets no credit.
 Headline puzzleHeadline(const Question &question, const PuzzleState &state, const Recording &recording, bool followsSolution);
-/// The Lab's explanation of a run that has ended without reaching the goal.
-std::optional<Why> puzzleExplanation(const PuzzleState &state);
 /// The value that the goal is about, and the number of decisions.
 QStringList puzzleProgress(const Question &question, const PuzzleState &state);
 

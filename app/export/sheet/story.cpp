@@ -3,8 +3,7 @@
 #include "export/sheet/labsheets.h"
 #include "model/history/moment.h"
 #include "model/history/safety.h"
-#include "model/history/testedcauses.h"
-#include "narration/causetext.h"
+#include "narration/reason.h"
 #include "narration/harmtext.h"
 #include "support/i18n/contexts.h"
 #include "trace/runtracebuilder.h"
@@ -40,8 +39,8 @@ QString endingOf(const Moment &end)
     }
     const QString ending = CommandLineText::tr("(jobs, records) %1: %2")
                                .arg(countsText(end.counts()), parts.join(QStringLiteral(", ")));
-    const QString causes = causeSentence(testedCauseCounts(end), end.experiment().design.isQueue());
-    return causes.isEmpty() ? ending : causes + u'\n' + ending;
+    const RunReason reason = isBad(end.verdict()) ? reasonOf(end) : RunReason();
+    return reason.kind == RunReason::Kind::None ? ending : reasonText(reason, end) + u'\n' + ending;
 }
 
 } // namespace retrylab

@@ -19,7 +19,6 @@
 #include "narration/scoretext.h"
 #include "narration/storagelayers.h"
 #include "trace/runalignment.h"
-#include "narration/why.h"
 #include "support/i18n/contexts.h"
 #include "trace/tracecaptions.h"
 #include "trace/tracescope.h"
@@ -114,10 +113,9 @@ QJsonArray storageHistory(const Recording &run, Texts &texts)
     return history;
 }
 
-QJsonObject resultJson(const Headline &headline, const Why &why, Texts &texts)
+QJsonObject resultJson(const Headline &headline, Texts &texts)
 {
-    return {{QStringLiteral("headline"), QJsonArray{texts(headline.text), texts(headline.detail), toneOf(headline)}},
-            {QStringLiteral("why"), texts(QStringList{why.title} + why.paragraphs)}};
+    return {{QStringLiteral("headline"), QJsonArray{texts(headline.text), texts(headline.detail), toneOf(headline)}}};
 }
 
 struct EvidenceOptions
@@ -155,15 +153,14 @@ QJsonObject evidenceJson(const Recording &run, const EvidenceOptions &options, T
     json[u"traces"] = tracesJson(reader, options, texts);
     const Moment &end = reader.now();
     const Headline headline = headlineOf(end, options.request);
-    json[u"result"] = resultJson(headline, explain(end, options.hasCells ? -1 : options.request), texts);
+    json[u"result"] = resultJson(headline, texts);
     if (options.showsStorage)
         json[u"storage"] = storageHistory(run, texts);
     if (!options.hasCells)
         return json;
     QJsonArray requests;
     for (int index = 0; index < end.assessment().requestCount(); ++index) {
-        QJsonObject request = resultJson(run.experiment.isTraffic() ? headline : headlineOf(end, index), explain(end, index),
-                                         texts);
+        QJsonObject request = resultJson(run.experiment.isTraffic() ? headline : headlineOf(end, index), texts);
         const RequestAssessment &own = end.assessment().requests()[index];
         const bool needsClient = !run.experiment.isTraffic() && !run.experiment.sharedRequest && run.experiment.clients > 1;
         request[u"name"] = texts(inOneLine(own.request.rid) +
@@ -371,7 +368,6 @@ QJsonObject pageData(const QList<SavedRun> &runs)
         {QStringLiteral("rowsBelow"), WebPageText::tr("Rows below: %1")},
         {QStringLiteral("firstDifference"), WebPageText::tr("first difference")},
         {QStringLiteral("trace"), WebPageText::tr("Trace")},
-        {QStringLiteral("why"), WebPageText::tr("Why")},
         {QStringLiteral("goOn"), WebPageText::tr("Skip")},
         {QStringLiteral("sent"), WebPageText::tr("sent")},
         {QStringLiteral("noRows"), WebPageText::tr("no rows")},

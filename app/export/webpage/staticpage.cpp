@@ -11,7 +11,6 @@
 #include "narration/prediction.h"
 #include "narration/requeststatetext.h"
 #include "trace/runalignment.h"
-#include "narration/why.h"
 #include "support/i18n/contexts.h"
 
 #include <QSet>
@@ -83,10 +82,6 @@ QByteArray staticEvidence(const Recording &run, int request)
             html += staticTrace(trace);
         }
     }
-    const Why why = explain(end, request);
-    html += textElement("h3", why.title);
-    for (const QString &paragraph : why.paragraphs)
-        html += textElement("p", paragraph);
     return html;
 }
 

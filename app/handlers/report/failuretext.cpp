@@ -80,8 +80,8 @@ QStringList powerCutLines(const PowerCutFinding &cut, bool withholdsFix)
     if (omitsFix)
         return lines;
     if (cut.restoresJournal) {
-        lines << ProgramText::tr(
-            "The deleted journal reappears and rolls back the last commit. Use PRAGMA synchronous=EXTRA, or WAL mode with FULL.");
+        lines << ProgramText::tr("The deleted journal reappears and rolls back the last commit. Use WAL mode with "
+                                 "synchronous=FULL or, on Linux, PRAGMA synchronous=EXTRA.");
     } else if (!isSynced) {
         lines << ProgramText::tr(
             "This request never calls fsync, so its changes are not durable. SQLite skips fsync with PRAGMA synchronous=OFF.");

@@ -114,9 +114,10 @@ StageText powerCutStage()
                     "Make each COMMIT durable.") +
              u' ' + strictDurabilityText()},
         {Stages::tr("A COMMIT is durable only if SQLite calls fsync before it returns. One line of the starter turns that off."),
-         Stages::tr("`PRAGMA synchronous` controls fsync, and must be set before the transaction begins. With the default, "
-                    "`FULL`, the deleted journal can reappear and roll back the last commit. `EXTRA` syncs the directory "
-                    "after the deletion, which prevents that. With `PRAGMA journal_mode=WAL`, `FULL` is enough."),
+         Stages::tr(
+             "`PRAGMA synchronous` controls fsync, and must be set before the transaction begins. With the default, "
+             "`FULL`, the deleted journal can reappear and roll back the last commit. On Linux, `EXTRA` syncs the directory "
+             "after the deletion, which prevents that. With `PRAGMA journal_mode=WAL`, `FULL` is enough."),
          Stages::tr("Change the line that sets `synchronous=OFF`, and keep its indentation:")},
         QStringLiteral(R"py(    db.execute("PRAGMA synchronous=EXTRA"))py")};
 }

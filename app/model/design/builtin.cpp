@@ -53,20 +53,23 @@ const QList<DesignRow> &designRows()
          {.id = QStringLiteral("one-commit"), .steps = {BeginImmediate, LookUp, InsertJob, InsertRecord, Commit, Reply}},
          QT_TRANSLATE_NOOP("Design", "effect and record in one COMMIT"),
          QT_TRANSLATE_NOOP(
-             "Design", "Takes the write lock, looks up the record, and stores the job and the record atomically in one COMMIT.")},
+             "Design", "Takes the write lock, looks up the record, and stores the job and the record atomically in one COMMIT."),
+         u"refuse-old"},
         {Group::OneDatabase,
          {.id = QStringLiteral("deferred-begin"), .steps = {BeginDeferred, LookUp, InsertJob, InsertRecord, Commit, Reply}},
          QT_TRANSLATE_NOOP("Design", "one COMMIT, deferred BEGIN"),
          QT_TRANSLATE_NOOP("Design",
                            "Takes locks only when needed. If a reader tries to write after another worker has started writing, "
-                           "it gets BUSY at once, regardless of the lock wait. It rolls back, and the retry starts over.")},
+                           "it gets BUSY at once, regardless of the lock wait. It rolls back, and the retry starts over."),
+         u"refuse-old"},
         {Group::OneDatabase,
          {.id = QStringLiteral("claim-first"), .steps = {BeginDeferred, ReserveRecord, InsertJob, FinishRecord, Commit, Reply}},
          QT_TRANSLATE_NOOP("Design", "claim the key first, one COMMIT"),
          QT_TRANSLATE_NOOP(
              "Design",
              "Claims the key with INSERT … ON CONFLICT DO NOTHING, without a lookup first. If the key exists, replies from the "
-             "record. Key, job and result commit atomically; a key committed separately would be an in-progress key.")},
+             "record. Key, job and result commit atomically; a key committed separately would be an in-progress key."),
+         u"refuse-old"},
         {Group::OneDatabase,
          {.id = QStringLiteral("job-with-key"), .steps = {InsertKeyedJob, Reply}},
          QT_TRANSLATE_NOOP("Design", "key stored on the job"),
@@ -129,7 +132,8 @@ const QList<DesignRow> &designRows()
           .steps = {BeginImmediate, LookUp, CheckAge, InsertJob, InsertRecord, Commit, Reply}},
          QT_TRANSLATE_NOOP("Design", "one COMMIT, old requests refused"),
          QT_TRANSLATE_NOOP("Design", "If there is no record, checks when the request was first sent. A request so old that its "
-                                     "record may have expired is rejected rather than processed again.")},
+                                     "record may have expired is rejected rather than processed again."),
+         u"job-with-key"},
         {Group::Queues,
          {.id = QStringLiteral("queue-done-first"),
           .steps = {BeginImmediate, InsertJob, Reply, Commit},
@@ -208,7 +212,8 @@ const QList<DesignRow> &designRows()
          QT_TRANSLATE_NOOP(
              "Design",
              "Passes the scope and request ID to the payment service as an idempotency key, so the service deduplicates "
-             "retries.")},
+             "retries."),
+         u"payment-phases"},
         {Group::Payment,
          {.id = QStringLiteral("payment-after-commit"),
           .steps = {BeginImmediate, LookUp, InsertJob, InsertRecord, Commit, ChargeWithKey, Reply}},
@@ -227,7 +232,8 @@ const QList<DesignRow> &designRows()
          {.id = QStringLiteral("set-value"), .steps = {SetValue, Reply}},
          QT_TRANSLATE_NOOP("Design", "set a value"),
          QT_TRANSLATE_NOOP("Design", "Sets one value per client, such as an address. This is idempotent even without a record, "
-                                     "but a delayed old request can overwrite a newer value.")},
+                                     "but a delayed old request can overwrite a newer value."),
+         u"set-value-version"},
         {Group::Values,
          {.id = QStringLiteral("set-value-version"), .steps = {BeginImmediate, CheckVersion, SetValue, Commit, Reply}},
          QT_TRANSLATE_NOOP("Design", "set a value with a version check"),

@@ -155,7 +155,6 @@ QString qualifierId(const Judgement &judgement)
     case Qualifier::FaultMissed: return QStringLiteral("fault-missed");
     case Qualifier::Unanswered: // Other fields have the reply and the fault.
     case Qualifier::GaveUp:
-    case Qualifier::OtherFault:
     case Qualifier::NoFault:
     case Qualifier::Lucky:
     case Qualifier::None: break;
@@ -185,7 +184,6 @@ QString verdictWord(const Judgement &judgement)
     case Qualifier::GaveUp: return VerdictText::tr("once, but some gave up");
     case Qualifier::PartlyTested: return VerdictText::tr("once, some kill points untested");
     case Qualifier::AtRisk: return VerdictText::tr("at risk");
-    case Qualifier::OtherFault: return VerdictText::tr("inconclusive");
     case Qualifier::Lucky: return VerdictText::tr("once, by luck");
     case Qualifier::None: break;
     }
@@ -204,7 +202,6 @@ QString verdictSign(const Judgement &judgement)
     case Qualifier::AtRisk: return QStringLiteral("!");
     case Qualifier::PartlyTested:
     case Qualifier::FaultMissed:
-    case Qualifier::OtherFault:
     case Qualifier::NoFault: return QStringLiteral("–");
     case Qualifier::GaveUp:
     case Qualifier::Unanswered:

@@ -62,7 +62,6 @@ enum class Qualifier {
     PartlyTested, ///< Kills anywhere have hit only some of the kill points.
     GaveUp,      ///< In traffic: some clients gave up with nothing done, and every other request was done once.
     AtRisk,      ///< In running traffic: see RequestState::AtRisk.
-    OtherFault,  ///< At a kill point: harm was done, but it may not need the kill.
     Lucky,       ///< In a headline: this power cut did no harm, but another one can.
 };
 

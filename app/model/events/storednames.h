@@ -38,7 +38,6 @@ inline constexpr auto enumNames<Qualifier> = nameTable<Qualifier>({
     {Qualifier::PartlyTested, u"partly-tested"},
     {Qualifier::GaveUp, u"gave-up"},
     {Qualifier::AtRisk, u"at-risk"},
-    {Qualifier::OtherFault, u"other-fault"},
     {Qualifier::Lucky, u"lucky"},
 });
 template<>

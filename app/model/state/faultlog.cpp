@@ -71,7 +71,6 @@ void FaultLog::apply(const Event &event, const Experiment &experiment, const Wor
     case EventKind::Replied: m_totals.messageFaults += event.lost ? 1 : 0; break;
     case EventKind::CallAnswered:
         m_totals.failedCalls += int(!event.callAnswer->error.isEmpty() && event.callAnswer->error != protocol::keyConflictError);
-        m_totals.discardedEmails += int(event.call->kind == protocol::Call::Kind::Mail && event.callAnswer->known);
         break;
     case EventKind::Killed:
         m_kill = describeKill(event, experiment, worker);

@@ -48,12 +48,11 @@ public:
         int messageFaults = 0;                               ///< Lost or duplicated requests and replies.
         int failedCalls = 0;
         int serviceCrashes = 0;
-        int lockTimeouts = 0;    ///< Steps that failed because the file was locked.
-        int expiries = 0;        ///< How often keys expired: in the table, the cache or a worker's memory.
-        int discardedEmails = 0; ///< The receiver had seen their message IDs before.
-        int resends = 0;         ///< Retries by a client that had finished: by hand or in a script.
-        int deletions = 0;       ///< How often the records were deleted, even if there were none.
-        int delays = 0;          ///< Messages that were held back, and timers that were made to expire early.
+        int lockTimeouts = 0; ///< Steps that failed because the file was locked.
+        int expiries = 0;     ///< How often keys expired: in the table, the cache or a worker's memory.
+        int resends = 0;      ///< Retries by a client that had finished: by hand or in a script.
+        int deletions = 0;    ///< How often the records were deleted, even if there were none.
+        int delays = 0;       ///< Messages that were held back, and timers that were made to expire early.
         /// With kills anywhere: the (is relay, step) of each crash, except in attempts that had skipped the work.
         QSet<std::pair<bool, int>> killPointsHit;
     };

@@ -208,6 +208,8 @@ QString attackSummary(const AttackReport &report)
     if (report.cutLevel)
         sentences << coverageText(report, AttackKind::PowerCut);
     sentences << AttackText::tr("Journal mode: %1. Attempt limit: %2.").arg(journalWord(report.journal)).arg(report.attempts);
+    if (report.messageAttempts > 0 && report.messageAttempts != report.attempts)
+        sentences << AttackText::tr("Attempt limit for message faults: %1.").arg(report.messageAttempts);
     sentences << untestedFaultsText(report);
     return sentences.join(u' ');
 }
@@ -253,6 +255,7 @@ void Attack::start()
     case AttackKind::Messages:
         // Unless message faults were asked for, leave out duplicates: they multiply the states, and a retry is a duplicate too.
         m_report.omitsDuplicates = !m_options.messages;
+        m_report.messageAttempts = lossyOf(m_base).policy.tries;
         return interleave(lossyOf(m_base), {.duplicates = m_options.messages, .usualFirst = true});
     case AttackKind::PowerCut: return crash(powerCutPlan(m_base));
     }

@@ -55,6 +55,7 @@ struct AttackReport
     QMap<int, Unanswered> unanswered;  ///< By index in killPointCases().
     std::optional<ReplyKind> replyWithoutKill; ///< Set if a failing service alone leaves the client without a result.
     int attempts = 0;                  ///< Per client, at most.
+    int messageAttempts = 0;           ///< The same in AttackKind::Messages, or 0 if that was not searched.
     std::optional<Error> error;
 
     int runs() const; ///< Real runs. attacks() also counts the schedules that merged states stand for.

@@ -61,15 +61,15 @@ CommitAction actionWithJournal(const QList<FileOp> &ops, qsizetype index)
     return marksJournal(op) ? MarkJournal : CopyToJournal;
 }
 
-QList<CommitStep> commitStepsOf(const Trace &trace)
+/// The reply comes after `commitEnd` operations, and a checkpoint has the others.
+QList<CommitStep> commitStepsOf(const QList<FileOp> &ops, Journal journal, qsizetype commitEnd)
 {
-    const int commitEnd = trace.commits.constFirst().end;
     QList<CommitStep> steps;
-    for (int index = 0; index < trace.ops.size(); ++index) {
-        FileOp op = trace.ops[index];
+    for (int index = 0; index < ops.size(); ++index) {
+        FileOp op = ops[index];
         op.data.clear();
-        const CommitAction action = trace.settings.journal == Journal::Wal ? actionWithWal(op, index >= commitEnd)
-                                                                           : actionWithJournal(trace.ops, index);
+        const CommitAction action = journal == Journal::Wal ? actionWithWal(op, index >= commitEnd)
+                                                            : actionWithJournal(ops, index);
         if (steps.isEmpty() || steps.constLast().action != action)
             steps.append({action});
         steps.last().ops << op;
@@ -77,6 +77,11 @@ QList<CommitStep> commitStepsOf(const Trace &trace)
             steps.append({CommitAction::Reply});
     }
     return steps;
+}
+
+QList<CommitStep> commitStepsOf(const Trace &trace)
+{
+    return commitStepsOf(trace.ops, trace.settings.journal, trace.commits.constFirst().end);
 }
 
 /// Each fsync goes after the nearest earlier step that both levels have.
@@ -103,6 +108,14 @@ bool marksJournal(const FileOp &op)
 {
     constexpr qint64 markBytes = 12; // See sqlite.org/fileformat2.html, section 3.
     return op.kind == FileOpKind::Write && op.role == FileRole::Journal && op.offset == 0 && op.bytes == markBytes;
+}
+
+QList<CommitStep> groupIntoSteps(const QList<FileOp> &ops, Journal journal)
+{
+    const qsizetype checkpoint = std::ranges::find(ops, FileRole::Database, &FileOp::role) - ops.begin();
+    QList<CommitStep> steps = commitStepsOf(ops, journal, checkpoint);
+    steps.removeIf([](const CommitStep &step) { return step.action == CommitAction::Reply; });
+    return steps;
 }
 
 Result<RecordedCommit> recordCommit(Journal journal, Synchronous level)

@@ -68,6 +68,8 @@ struct RecordedCommit
 /// Also records the higher levels, for their fsyncs. It uses temporary files, and does not sync them.
 Result<RecordedCommit> recordCommit(Journal journal, Synchronous level);
 
+/// The steps of any statement, without a reply.
+QList<CommitStep> groupIntoSteps(const QList<FileOp> &ops, Journal journal);
 /// Whether the operation writes a whole page. Page numbers, checksums and headers are separate, smaller writes.
 bool writesWholePage(const FileOp &op);
 /// Whether it writes the magic number and page count, without which SQLite ignores a journal.

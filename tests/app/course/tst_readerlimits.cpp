@@ -2,7 +2,7 @@
 #include "course/lessons/lessonreader.h"
 #include "course/lessons/markdown.h"
 #include "export/webpage/webpage.h"
-#include "narration/why.h"
+#include "narration/headline.h"
 #include "support/files/textfile.h"
 #include "support/labtest.h"
 #include "support/storedfiles.h"
@@ -211,7 +211,7 @@ private Q_SLOTS:
         opening.emptyFirst = false;
         const Moment opened = lab.run(opening).latest();
         QCOMPARE(opened.verdict(), Verdict::Corrupt);
-        QVERIFY(!explain(opened).title.isEmpty());
+        QVERIFY(!headlineOf(opened).text.isEmpty());
     }
 
     void jsonWithTooManyValues()

@@ -18,7 +18,7 @@ namespace {
 QStringList toldAt(const Timeline &timeline, qsizetype position)
 {
     const Moment moment = timeline.at(position);
-    QStringList told{headlineOf(moment).text, explain(moment).title};
+    QStringList told{headlineOf(moment).text, headlineOf(moment).detail};
     told << explain(moment).paragraphs;
     if (position > 0)
         told << fieldsOf(timeline.events()[position - 1]);

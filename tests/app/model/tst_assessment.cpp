@@ -182,7 +182,7 @@ private Q_SLOTS:
         for (qsizetype count = endOfExperiment; count <= run.timeline().events().size(); ++count)
             QCOMPARE(cutOutcomesOf(run.timeline().at(count)), outcomes);
         QCOMPARE(lastHeadline(run.timeline()).verdict, Judgement(Verdict::Once, Qualifier::Repaired));
-        QCOMPARE(explain(run.timeline().latest()).title, "Repaired afterwards");
+        QCOMPARE(reasonOf(run.timeline().latest()).kind, RunReason::Kind::Reconciled);
     }
 
     void aLossThatIsResentByHandCountsAsRepaired()
@@ -279,11 +279,9 @@ private Q_SLOTS:
             const Why why = explain(end, client);
             QCOMPARE(why.verdict, withLuckOfCut(end.assessment().of(experiment.requestOf(client)).judgement, end));
             QCOMPARE(why.request, client);
-            const bool isLost = why.verdict == Verdict::Lost;
-            QCOMPARE(why.title == u"A commit that was not durable", isLost);
-            QCOMPARE(headlineOf(end, client)
-                         .detail.startsWith(QString("Cause for request-7 from client %1: a commit").arg(client + 1)),
-                     isLost);
+            const RunReason reason = reasonOf(end, client);
+            QCOMPARE(reason.causes.value(0).kind, CauseKind::CommitLost);
+            QCOMPARE(reason.request == client, why.verdict == Verdict::Lost);
         }
     }
 

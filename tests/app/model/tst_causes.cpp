@@ -12,17 +12,9 @@ class TestCauses : public QObject
 {
     Q_OBJECT
 
-    QTemporaryDir m_folder; ///< Outlives the workers, which close their files after a run has ended.
-    std::unique_ptr<WorkerPool> m_pool;
-    int m_files = 0;
+    std::unique_ptr<PlanPlayer> m_player;
 
-    Timeline play(RunPlan &plan)
-    {
-        const QString file = m_folder.filePath(QString("lab-%1.sqlite").arg(++m_files));
-        if (!LabFile::create(file, plan.experiment.design.recordKey, LabFile::Care::Scratch))
-            qFatal("Cannot create a lab file");
-        return playRunPlan(plan, file, *m_pool);
-    }
+    Timeline play(RunPlan &plan) { return m_player->play(plan); }
 
     Moment endOfRun(const Experiment &experiment)
     {
@@ -112,56 +104,6 @@ class TestCauses : public QObject
         QStringList problems;
     };
 
-    static QString idsOf(const QList<Cause> &causes)
-    {
-        QStringList ids;
-        for (const Cause &cause : causes)
-            ids << causeId(cause.kind) + (cause.byRelay ? " by the relay" : "");
-        ids.removeDuplicates();
-        return ids.join(" + ");
-    }
-
-    /// Plays the plan without the causes and the faults that never acted. A power cut has its worst outcome, but loses rows only
-    /// if the original one did.
-    Moment endWithout(RunPlan plan, const QList<Cause> &causes, const Timeline &original)
-    {
-        removeIdleFaults(plan, original.events());
-        for (const Cause &cause : causes) {
-            if (!removeCause(plan, cause, original.events()))
-                qFatal("%s is stated, but cannot be removed", qPrintable(causeId(cause.kind)));
-        }
-        const auto &cut = original.latest().cut();
-        const auto isComparable = [&cut](CutEffect effect) {
-            return effect != CutEffect::Corrupt && (!losesRows(effect) || (cut && losesRows(cut->effect())));
-        };
-        plan.experiment.cutOutcome = 0;
-        RunPlan worstPlan = plan;
-        Moment worst = play(worstPlan).latest();
-        if (!worst.cut() || isComparable(worst.cut()->effect()))
-            return worst;
-        const QList<CutOutcome> &outcomes = worst.cut()->outcomes;
-        plan.experiment.cutOutcome = int(std::ranges::find_if(outcomes, isComparable, &CutOutcome::effect) - outcomes.begin());
-        return play(plan).latest();
-    }
-
-    /// What remains of a harm to one request, or to any. Another harm in place of a half-done request is no improvement.
-    static QString remainingHarm(const Moment &end, Verdict harm, const Request *request)
-    {
-        if (end.error())
-            return end.error()->text();
-        const auto isSame = [&](const Request &other) {
-            const bool isKnown = end.assessment().indexOf(*request) >= 0; // Otherwise it now has another request ID.
-            return end.experiment().isTraffic() ? other.rid == request->rid
-                   : isKnown                    ? end.assessment().indexOf(other) == end.assessment().indexOf(*request)
-                                                : other.scope == request->scope && other.payload == request->payload;
-        };
-        for (const RequestAssessment &one : end.assessment().requests()) {
-            if ((!request || isSame(one.request)) && (harm == Verdict::Half ? isBad(one.verdict()) : one.harms().contains(harm)))
-                return verdictId(one.verdict()) + " by " + idsOf(one.causes);
-        }
-        return {};
-    }
-
     void check(RunPlan plan, const QString &name, Results &results)
     {
         const Timeline run = play(plan);
@@ -175,7 +117,7 @@ class TestCauses : public QObject
         const auto verify = [&](const QList<Cause> &causes, Verdict harm, const Request *request) {
             const QString ids = idsOf(causes);
             if (!endsWithout.contains(ids))
-                endsWithout.insert(ids, endWithout(plan, causes, run));
+                endsWithout.insert(ids, endWithout(plan, causes, run, *m_player));
             for (const Cause &cause : causes)
                 results.kinds << cause.kind;
             if (const QString rest = remainingHarm(endsWithout[ids], harm, request); !rest.isEmpty() && !reported.contains(ids)) {
@@ -208,7 +150,7 @@ class TestCauses : public QObject
         checkMarker(plan, run, name, results);
     }
 
-    /// A kill point's marker shows a harm exactly if the same settings do not do that harm without the kill.
+    /// The kill points have their caption exactly if the same settings do that harm without the kill.
     void checkMarker(const RunPlan &plan, const Timeline &run, const QString &name, Results &results)
     {
         const Experiment &experiment = plan.experiment;
@@ -219,7 +161,7 @@ class TestCauses : public QObject
         const Moment end = play(unkilled).latest();
         const KillPointResults markers{{Case{{}, experiment}}, {{0, outcomeOf(run.latest())}}, outcomeOf(end)};
         const bool needsKill = end.assessment().harmCount(run.latest().verdict()) == 0;
-        if (isBad(markers.ofSteps().value(0).verdict) != needsKill)
+        if (markers.harmsWithoutKill() == needsKill)
             results.problems << QString("%1: the marker disagrees with a run without the kill. %2").arg(name, plan.description());
     }
 
@@ -279,12 +221,8 @@ class TestCauses : public QObject
     }
 
 private Q_SLOTS:
-    void initTestCase()
-    {
-        m_pool = std::make_unique<WorkerPool>(WorkerPool::defaultProgram(), 0, true);
-        m_pool->forkWorkers();
-    }
-    void cleanupTestCase() { m_pool.reset(); }
+    void initTestCase() { m_player = std::make_unique<PlanPlayer>(); }
+    void cleanupTestCase() { m_player.reset(); }
 
     void removingTheCauseRemovesTheHarm_data()
     {

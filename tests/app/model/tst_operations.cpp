@@ -263,7 +263,7 @@ private Q_SLOTS:
         int losses = 0;
         for (const CutOutcome &outcome : cutOutcomesOf(withRetries(experiment, {}).latest())) {
             if (outcome.result.verdict == Verdict::Lost && ++losses)
-                QVERIFY(cutOutcomeLabel(outcome, false).contains("a crash between marking a message as sent and sending it"));
+                QVERIFY(std::ranges::count(outcome.causes, CauseKind::CrashAfterRecord, &CauseCount::kind) == 1);
         }
         QCOMPARE(losses, 2);
     }
@@ -273,12 +273,12 @@ private Q_SLOTS:
         const auto labelsOf = [](const SavedRun &run) {
             QStringList labels;
             for (const CutOutcome &outcome : cutOutcomesOf(endOf(run.recording)))
-                labels << cutOutcomeLabel(outcome, false);
+                labels << (outcome.causes.isEmpty() ? QString() : causeId(outcome.causes.constLast().kind));
             return labels;
         };
         const auto old = loadRuns(RETRYLAB_SOURCE_DIR "/tests/data/power-cut-without-causes.retrylab");
         QVERIFY(old);
-        QCOMPARE(labelsOf(old->constFirst()).value(1), "lost; the cut lost no committed row");
+        QCOMPARE(labelsOf(old->constFirst()).value(1), "");
 
         const Timeline run = withRetries(old->constFirst().recording.experiment, {});
         const QTemporaryDir folder;
@@ -287,7 +287,7 @@ private Q_SLOTS:
         const auto loaded = loadRuns(folder.filePath("cut.retrylab"));
         QVERIFY(loaded);
         QCOMPARE(labelsOf(loaded->constFirst()), labelsOf(saved.constFirst()));
-        QCOMPARE(labelsOf(loaded->constFirst()).value(1), "lost: a crash between marking a message as sent and sending it");
+        QCOMPARE(labelsOf(loaded->constFirst()).value(1), "crash-after-record");
     }
 
     void aChargeOfAnOlderServicesFileStillDeduplicates()

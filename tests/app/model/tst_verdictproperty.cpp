@@ -18,7 +18,7 @@ class TestVerdictProperty : public QObject
     Q_OBJECT
 
     std::unique_ptr<WorkerPool> m_pool;
-    QSet<QString> m_titles;
+    QSet<RunReason::Kind> m_reasons;
 
     /// Whether the events to which a cause points are of the kinds that it names.
     static bool isShownByItsEvents(const Cause &cause, const QList<Event> &events)
@@ -86,12 +86,12 @@ class TestVerdictProperty : public QObject
                 return problem;
         }
         const Why why = explain(now);
-        m_titles << why.title;
         const Headline headline = headlineOf(now);
+        m_reasons << headline.reason.kind;
         if (now.hasEnded() && why.verdict != headline.verdict)
-            return why.title;
+            return headline.text;
         static const QRegularExpression speculation(R"(\b([Ss]afe|may fail|could (create|repeat|insert)|would resume)\b)");
-        if (QString text = (why.paragraphs + QStringList{why.title, headline.whole()}).join(u' '); text.contains(speculation))
+        if (QString text = (why.paragraphs + QStringList{headline.whole()}).join(u' '); text.contains(speculation))
             return text;
         return headline.kind != Headline::Kind::Verdict || isConsistent(headline, expected) ? QString() : headline.whole();
     }
@@ -148,15 +148,9 @@ private Q_SLOTS:
     /// Guards against a generator that passes because it produces nothing of interest.
     FULL_ONLY void generatorReachesTheRareSentences()
     {
-        const QSet<QString> titles{"No effect was duplicated or lost",
-                                   "A reused ID was accepted",
-                                   "More than one cause",
-                                   "No fault was tested",
-                                   "Repaired afterwards",
-                                   "The record was deleted",
-                                   "Not tested: nothing crashed at the kill point",
-                                   "No result for the client"};
-        for (int seed = 1; !m_titles.contains(titles); ++seed) {
+        using enum RunReason::Kind;
+        const QSet reasons{Prevented, Causes, NoFault, Reconciled, FaultMissed, GaveUp, PayloadConflict};
+        for (int seed = 1; !m_reasons.contains(reasons); ++seed) {
             QVERIFY(seed <= 1000);
             play(seed);
         }

@@ -20,7 +20,7 @@ class TestVerdicts : public QObject
         return experiment;
     }
     static Headline lastHeadline(const Timeline &run) { return headlineOf(run.latest()); }
-    static QString title(const Timeline &run) { return explain(run.latest()).title; }
+    static RunReason::Kind reason(const Timeline &run) { return reasonOf(run.latest()).kind; }
     static KillPointResults killEverywhere(const Experiment &base)
     {
         LabTest lab;
@@ -35,11 +35,11 @@ private Q_SLOTS:
     {
         LabTest lab;
         const Timeline undisturbed = lab.run(setUp(u"payment-no-key"));
-        QCOMPARE(title(undisturbed), "No fault was tested");
+        QCOMPARE(reason(undisturbed), RunReason::Kind::NoFault);
         Experiment killed = setUp(u"one-commit", QStringLiteral("after-commit"));
-        QCOMPARE(title(lab.run(killed)), "No effect was duplicated or lost");
+        QCOMPARE(reason(lab.run(killed)), RunReason::Kind::Prevented);
         killed.policy.tries = 1;
-        QCOMPARE(title(lab.run(killed)), "No result for the client");
+        QCOMPARE(reason(lab.run(killed)), RunReason::Kind::GaveUp);
     }
 
     /// The second run knows nothing of the first but its rows, as after a restart.
@@ -69,7 +69,7 @@ private Q_SLOTS:
             QCOMPARE(evidence.charges, end.chargeCount());
             // Extra rows are either counted or prevent a verdict.
             if ((end.counts().jobs > evidence.items || end.mails().size() > 1) && end.verdict() != Verdict::Duplicate) {
-                QVERIFY2(title(second) == "Rows from an earlier run", where);
+                QVERIFY2(reason(second) == RunReason::Kind::EarlierRows, where);
                 QVERIFY2(lastHeadline(second).verdict->qualifier == Qualifier::Uncertain, where);
             }
         }
@@ -142,7 +142,7 @@ private Q_SLOTS:
         LabTest::settle(run);
         run.reconcile();
         LabTest::settle(run);
-        QCOMPARE(title(run.timeline()), "Repaired afterwards");
+        QCOMPARE(reason(run.timeline()), RunReason::Kind::Restored);
         QCOMPARE(lastHeadline(run.timeline()).verdict->qualifier, Qualifier::Repaired);
         QVERIFY(lastHeadline(run.timeline()).text.contains(QStringLiteral("2 charges")));
     }

@@ -1,4 +1,4 @@
-#include "narration/why.h"
+#include "narration/headline.h"
 #include "support/labtest.h"
 
 #include <QMap>
@@ -191,7 +191,7 @@ private Q_SLOTS:
         QCOMPARE(end.clients()[0].reply->kind, reply);
         QCOMPARE(end.verdict(), Verdict::Once);
         QVERIFY(end.interfered());
-        QVERIFY(explain(end).paragraphs.constLast().endsWith("the result reflects both."));
+        QVERIFY(headlineOf(end).limits.contains("Another program changed the file"));
         const Moment::Job &theirs = end.jobs().constFirst();
         QVERIFY(theirs.isFromOtherProgram());
         QCOMPARE(end.assessment().copiesOf(Counted::Jobs, theirs.origin), reply == ReplyKind::Replay ? 1 : 0);

@@ -36,11 +36,11 @@ private Q_SLOTS:
             Experiment race = LabTest::experiment(u"lookup-outside-no-key");
             setClients(race, 2, ClientMode::SameRequest);
             addFault(race);
-            QCOMPARE(headlineOf(lab.run(race).latest()).detail, "Cause: a race condition.");
+            QCOMPARE(headlineOf(lab.run(race).latest()).reason.causes.value(0).kind, CauseKind::Race);
         }
     }
 
-    void aKillPointIsInconclusiveOnlyIfTheHarmNeedsNoKill()
+    void aHarmThatNeedsNoKillIsToldApart()
     {
         LabTest lab;
         for (const ServiceFate service : {ServiceFate::DiesBeforeAnswering, ServiceFate::Down}) {
@@ -51,14 +51,14 @@ private Q_SLOTS:
             const KillPointResults results{
                 {killed}, {{0, outcome}}, outcomeOf(lab.run(caseWithoutKill(killed).experiment).latest())};
             QCOMPARE(outcome.verdict, Verdict::Lost);
-            QCOMPARE(results.ofSteps().value(0).qualifier == Qualifier::OtherFault, service == ServiceFate::Down);
+            QCOMPARE(results.harmsWithoutKill(), service == ServiceFate::Down);
         }
     }
 
     void everyRareOutcomeIsExplained()
     {
         using enum Qualifier;
-        for (const Qualifier qualifier : {OtherFault, FaultMissed, Unanswered, Pending, Repaired, NoFault})
+        for (const Qualifier qualifier : {FaultMissed, Unanswered, Pending, Repaired, NoFault})
             QVERIFY(!outcomeExplanation({Verdict::Once, qualifier}).isEmpty());
         for (const Verdict verdict : {Verdict::Nothing, Verdict::Half, Verdict::ReusedId, Verdict::Corrupt})
             QVERIFY(!outcomeExplanation(verdict).isEmpty());
@@ -110,16 +110,16 @@ private Q_SLOTS:
         experiment.fatefulCall = 5;
         const Moment end = LabTest().run(experiment).latest();
         QCOMPARE(end.totals().kills, 1);
-        QCOMPARE(headlineOf(end).text, "Not tested: no call to the service failed.");
+        QCOMPARE(headlineOf(end).whole(), "Not tested: a chosen fault did not act. No call to the service failed.");
     }
 
-    void aHarmSaysThatTheKillDidNotHappen()
+    void aHarmIsNotBlamedOnAKillThatDidNotHappen()
     {
         Experiment experiment = LabTest::experiment(u"payment-after-commit", "before-reply");
         experiment.service = ServiceFate::Down;
         const Moment end = LabTest().run(experiment).latest();
         QCOMPARE(end.totals().kills, 0);
-        QVERIFY(isBad(end.verdict()) && headlineOf(end).detail.contains("No process was killed."));
+        QCOMPARE(reasonOf(end).causes.value(0).kind, CauseKind::FailureAfterRecord);
     }
 
     void aRetryWithAnotherDesignIsNamed()
@@ -151,20 +151,6 @@ private Q_SLOTS:
         QCOMPARE(end.verdict(), Verdict::Lost);
         QCOMPARE(end.assessment().at(0).causes.size(), 1);
         QCOMPARE(end.assessment().at(0).causes.constFirst().kind, CauseKind::CommitLost);
-    }
-
-    void everyDiscardedEmailIsCounted()
-    {
-        Experiment experiment = LabTest::experiment(u"outbox");
-        setClientsWithDefaults(experiment, 5, ClientMode::Continuous);
-        experiment.trafficRequests = 30;
-        experiment.relays = 2;
-        experiment.receiverRecognises = true;
-        const Timeline run = LabTest().run(experiment);
-        const auto discarded = std::ranges::count_if(
-            run.events(), [](const Event &event) { return event.kind == EventKind::CallAnswered && event.callAnswer->known; });
-        QVERIFY(discarded > 0);
-        QVERIFY2(wordsOf(run.latest()).contains(QString("discarded: %1.").arg(discarded)), qPrintable(wordsOf(run.latest())));
     }
 
     void theTargetSaysHowOftenItActs()

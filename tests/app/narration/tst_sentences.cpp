@@ -48,7 +48,7 @@ public:
             for (const QString &paragraph : explain(now).paragraphs)
                 note("why", paragraph);
             for (const CutOutcome &outcome : cutOutcomesOf(now).mid(now.cut()->shown, 1))
-                note("outcome", cutOutcomeLabel(outcome, experiment.design.isQueue()));
+                note("outcome", cutOutcomeLabel(outcome));
         }
         if (isExample)
             m_lines += lines;
@@ -130,7 +130,8 @@ private Q_SLOTS:
         experiment.script.followUps = {FollowUp::DeleteRecords, FollowUp::RetryWithOtherPayload};
         const Timeline run = LabTest().run(experiment);
         QCOMPARE(finalHeadline(run).text, "1 of 2 requests: reused ID accepted.");
-        QCOMPARE(finalHeadline(run).detail, "Cause for request-7 with the payload “different”: a deleted or expired record.");
+        QCOMPARE(finalHeadline(run).detail, "For request-7 with the payload “different”, the record had expired or been deleted, "
+                                            "so a different payload was processed under the same ID.");
     }
 
     void aLateLookupIsNotDenied()
@@ -138,7 +139,7 @@ private Q_SLOTS:
         Experiment experiment = LabTest::experiment(u"one-commit", "before-reply");
         experiment.design.steps.move(1, 2);
         const Timeline run = LabTest().run(experiment);
-        QCOMPARE(finalHeadline(run).detail, "Cause: no check for duplicates before the effect.");
+        QCOMPARE(finalHeadline(run).detail, "Nothing checked the ID before the effect, so the job was inserted again.");
     }
 
     void aCheckThatCannotStopARetryIsNoRecord()
@@ -158,12 +159,6 @@ private Q_SLOTS:
         experiment.design.steps = {Step::InsertRecord, Step::LookUp, Step::InsertJob, Step::Reply};
         experiment.fault.place = FaultPlace::beforeStep(1);
         QCOMPARE(LabTest().run(experiment).latest().assessment().worst().causes.value(0).kind, CauseKind::SkippedByDesign);
-    }
-
-    void anOutcomeNamesTheEarlyAck()
-    {
-        const Moment end = LabTest().run(cutAt(u"queue-done-first", "before-commit", Synchronous::Extra)).latest();
-        QCOMPARE(cutOutcomeLabel(cutOutcomesOf(end).value(0), true), "lost: an ack sent before the work was finished");
     }
 
     void aReusedMessageIdIsNamed()
@@ -202,7 +197,7 @@ private Q_SLOTS:
         experiment.policy.jitter = 100;
         experiment.service = ServiceFate::Down;
         const QString detail = finalHeadline(LabTest().run(experiment)).detail;
-        QVERIFY2(detail.contains(QRegularExpression("^Cause for .*: a message marked as sent before sending it failed")),
+        QVERIFY2(detail.contains(QRegularExpression("^For .*, the relay marked the email as sent before sending had")),
                  qPrintable(detail));
     }
 
@@ -214,7 +209,8 @@ private Q_SLOTS:
         experiment.clients = 3;
         experiment.sharedRequest = true;
         const Headline headline = finalHeadline(LabTest().run(experiment));
-        QVERIFY2(headline.whole().startsWith("1 request, 2 emails: sent twice. Cause: a crash between an effect and its record."),
+        QVERIFY2(headline.whole().startsWith(
+                     "1 request, 2 emails: sent twice. The worker crashed after sending the email but before saving"),
                  qPrintable(headline.whole()));
     }
 
@@ -225,7 +221,7 @@ private Q_SLOTS:
         experiment.service = ServiceFate::Down;
         const Headline headline = finalHeadline(LabTest().run(experiment));
         QCOMPARE(headline.verdict, Judgement(Verdict::Lost));
-        QVERIFY2(headline.detail.contains("Cause: a commit lost"), qPrintable(headline.detail));
+        QCOMPARE(headline.reason.causes.value(0).kind, CauseKind::CommitLost);
     }
 
     void aMarkerDoesNotClaimALossThatNeedsNoKill()
@@ -241,7 +237,7 @@ private Q_SLOTS:
             return results;
         };
         const KillPointResults down = sweep(ServiceFate::Down), up = sweep(ServiceFate::Up);
-        QCOMPARE(down.ofSteps().values(), QList<Judgement>(2, {Verdict::Nothing, Qualifier::OtherFault}));
+        QVERIFY(down.harmsWithoutKill() && !up.harmsWithoutKill());
         QCOMPARE(headlineOf({down}).text, "Harm in 2 of 8 runs, but the kill may not be the cause.");
         QCOMPARE(up.ofSteps()[5], Judgement(Verdict::Lost));
         QCOMPARE(headlineOf({up}).text, "1 of 8 kill points is unsafe.");
@@ -290,18 +286,15 @@ private Q_SLOTS:
             const Timeline run = LabTest().run(
                 cutAt(u"one-commit", hasCommitted ? "before-reply" : "before-commit", Synchronous::Extra));
             const Moment &end = run.latest();
-            for (const QString &text :
-                 {finalHeadline(run).detail, cutEffectSentence(end), cutOutcomeLabel(cutOutcomesOf(end).value(0), false)}) {
-                QVERIFY2(text.contains("no committed row", Qt::CaseInsensitive) == hasCommitted, qPrintable(text));
-                QVERIFY2(text.contains("nothing had been committed", Qt::CaseInsensitive) != hasCommitted, qPrintable(text));
-            }
+            QCOMPARE(reasonOf(end).kind, hasCommitted ? RunReason::Kind::Durable : RunReason::Kind::NothingAtStake);
+            QCOMPARE(cutEffectSentence(end).startsWith("Nothing had been committed"), !hasCommitted);
         }
     }
 
-    void requestsThatTimeOutAreCountedApartFromKills()
+    void requestsThatTimeOutAreCounted()
     {
         for (const ClientWorkload workload : {ClientWorkload::Orders, ClientWorkload::Traffic}) {
-            Experiment experiment = LabTest::experiment(u"effect-first", "before-insert-record");
+            Experiment experiment = LabTest::experiment(u"one-commit", "before-insert-record");
             experiment.workload = workload;
             experiment.clients = experiment.trafficRequests = 4;
             experiment.fault.target = FaultTarget::onlyRequest(1);
@@ -310,8 +303,7 @@ private Q_SLOTS:
             const Timeline run = LabTest().run(experiment);
             QCOMPARE(countOf(run, EventKind::ClientGaveUp), 4);
             const QString detail = finalHeadline(run).detail;
-            QVERIFY2(detail.contains("Clients gave up on 4 of 4 requests at the attempt limit (1). Of these, 3 had no kill."),
-                     qPrintable(detail));
+            QVERIFY2(detail.contains("Clients gave up on 4 of 4 requests at the attempt limit (1)."), qPrintable(detail));
         }
     }
 

@@ -2,15 +2,16 @@
 #include "model/experiment/clientmode.h"
 #include "model/history/safeguards.h"
 #include "model/history/testedcauses.h"
+#include "narration/causetext.h"
+#include "narration/headline.h"
 #include "narration/why.h"
-#include "narration/whytopics.h"
 #include "support/randomruns.h"
 
 #include <QFile>
 
 using namespace retrylab;
 
-/// An explanation is an account of the run and a general rule. tst_causes tests the causes that select them.
+/// The account of what the attempts of a request did. tst_causes tests the causes that it follows.
 class TestWhy : public QObject
 {
     Q_OBJECT
@@ -42,26 +43,14 @@ class TestWhy : public QObject
     }
 
 private Q_SLOTS:
-    void everyStatedCauseHasAParagraphAndALesson()
+    void everyStatedCauseHasASentenceAndALesson()
     {
         for (int number = 0; number < kCauseKinds; ++number) {
             const auto kind = CauseKind(number);
             for (const Cause &cause :
                  {Cause{.kind = kind}, Cause{.kind = kind, .effect = Counted::Mails}, Cause{.kind = kind, .byRelay = true}}) {
-                const WhyTopic topic = topicOfCause(cause, {});
-                QCOMPARE(!topic.title.isEmpty() && !topic.paragraph.isEmpty() && isBuiltInLesson(topic.lesson), isTestable(kind));
-            }
-        }
-    }
-
-    void everyOutcomeHasAParagraph()
-    {
-        for (const Verdict verdict : kAllVerdicts) {
-            for (int qualifier = 0; qualifier <= int(Qualifier::OtherFault); ++qualifier) {
-                const WhyTopic topic = topicOfOutcome({verdict, Qualifier(qualifier)});
-                QVERIFY(!topic.title.isEmpty());
-                QVERIFY(!topic.paragraph.isEmpty() || isBad(verdict)); // A harm has an account instead.
-                QVERIFY2(topic.lesson.isEmpty() || isBuiltInLesson(topic.lesson), qPrintable(topic.lesson));
+                const QString lesson = lessonFor({RunReason::Kind::Causes, 0, {cause}}, Moment());
+                QCOMPARE(isBuiltInLesson(lesson) && !causeClause({cause}, false).startsWith(u','), isTestable(kind));
             }
         }
     }
@@ -100,7 +89,7 @@ private Q_SLOTS:
         Experiment experiment = LabTest::experiment(design, killPoint.isEmpty() ? std::nullopt : std::optional(killPoint));
         setClients(experiment, racers, ClientMode::SameRequest);
         const Why why = explain(LabTest().run(experiment).latest());
-        QCOMPARE(why.paragraphs.size(), 2);
+        QCOMPARE(why.paragraphs.size(), 1);
         QTEST(why.paragraphs.constFirst(), "account");
     }
 
@@ -132,12 +121,12 @@ private Q_SLOTS:
         Experiment experiment = LabTest::experiment(u"payment-no-key", "before-commit");
         lab.run(experiment);
         experiment.emptyFirst = false;
-        const Why why = explain(lab.run(experiment).latest());
-        QCOMPARE(why.title, "An effect was duplicated");
-        QVERIFY(why.paragraphs.constLast().contains("no cause is named"));
+        const Headline headline = headlineOf(lab.run(experiment).latest());
+        QCOMPARE(headline.verdict->verdict, Verdict::Duplicate);
+        QCOMPARE(headline.reason.kind, RunReason::Kind::None);
     }
 
-    SAMPLED void isNeverEmptyAndGivesNoResultAway()
+    SAMPLED void comesWithTheResultAndNoEarlier()
     {
         Sample sample = Sample::everyNth(6);
         for (int seed = 0; seed < seedCount(60); ++seed) {
@@ -148,9 +137,8 @@ private Q_SLOTS:
             for (const Event &event : run.events()) {
                 now.apply(event);
                 const Why why = explain(now);
-                QVERIFY(!why.title.isEmpty() && !why.paragraphs.isEmpty() && !why.paragraphs.contains(QString()));
+                QVERIFY(why.paragraphs.isEmpty() == !why.verdict && !why.paragraphs.contains(QString()));
                 QVERIFY(now.hasEnded() || now.error() || !why.verdict);
-                QVERIFY(why.lesson.isEmpty() || isBuiltInLesson(why.lesson));
             }
         }
     }

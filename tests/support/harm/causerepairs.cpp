@@ -129,6 +129,7 @@ void removeCrashes(RunPlan &plan, bool ofRelay)
 void serialise(Experiment &experiment)
 {
     experiment.workers = experiment.relays = 1;
+    experiment.schedule.clear();
 }
 
 void removeErrors(Experiment &experiment, const Event &failure)
@@ -218,6 +219,53 @@ bool removeCause(RunPlan &plan, const Cause &cause, const QList<Event> &events)
     case CauseKind::Unknown: return false;
     }
     return true;
+}
+
+QString idsOf(const QList<Cause> &causes)
+{
+    QStringList ids;
+    for (const Cause &cause : causes)
+        ids << causeId(cause.kind) + (cause.byRelay ? " by the relay" : "");
+    ids.removeDuplicates();
+    return ids.join(" + ");
+}
+
+Moment endWithout(RunPlan plan, const QList<Cause> &causes, const Timeline &original, PlanPlayer &player)
+{
+    removeIdleFaults(plan, original.events());
+    for (const Cause &cause : causes) {
+        if (!removeCause(plan, cause, original.events()))
+            qFatal("%s is stated, but cannot be removed", qPrintable(causeId(cause.kind)));
+    }
+    const auto &cut = original.latest().cut();
+    const auto isComparable = [&cut](CutEffect effect) {
+        return effect != CutEffect::Corrupt && (!losesRows(effect) || (cut && losesRows(cut->effect())));
+    };
+    plan.experiment.cutOutcome = 0;
+    RunPlan worstPlan = plan;
+    Moment worst = player.play(worstPlan).latest();
+    if (!worst.cut() || isComparable(worst.cut()->effect()))
+        return worst;
+    const QList<CutOutcome> &outcomes = worst.cut()->outcomes;
+    plan.experiment.cutOutcome = int(std::ranges::find_if(outcomes, isComparable, &CutOutcome::effect) - outcomes.begin());
+    return player.play(plan).latest();
+}
+
+QString remainingHarm(const Moment &end, Verdict harm, const Request *request)
+{
+    if (end.error())
+        return end.error()->text();
+    const auto isSame = [&](const Request &other) {
+        const bool isKnown = end.assessment().indexOf(*request) >= 0; // Otherwise it now has another request ID.
+        return end.experiment().isTraffic() ? other.rid == request->rid
+               : isKnown                    ? end.assessment().indexOf(other) == end.assessment().indexOf(*request)
+                                            : other.scope == request->scope && other.payload == request->payload;
+    };
+    for (const RequestAssessment &one : end.assessment().requests()) {
+        if ((!request || isSame(one.request)) && (harm == Verdict::Half ? isBad(one.verdict()) : one.harms().contains(harm)))
+            return verdictId(one.verdict()) + " by " + idsOf(one.causes);
+    }
+    return {};
 }
 
 bool repairCause(Experiment &experiment, const Cause &cause)

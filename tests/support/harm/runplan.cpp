@@ -161,6 +161,14 @@ RunPlan drawRunPlan(int seed)
     return PlanDrawer(seed).draw();
 }
 
+Timeline PlanPlayer::play(RunPlan &plan)
+{
+    ++m_files;
+    if (!LabFile::create(file(), plan.experiment.design.recordKey, LabFile::Care::Scratch))
+        qFatal("Cannot create a lab file");
+    return playRunPlan(plan, file(), m_pool);
+}
+
 Timeline playRunPlan(RunPlan &plan, const QString &file, WorkerPool &pool)
 {
     QList<RunPlan::Turn> waiting = std::exchange(plan.turns, {});

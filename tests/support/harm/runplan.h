@@ -3,6 +3,8 @@
 #include "model/history/timeline.h"
 #include "simulation/engine/run.h"
 
+#include <QTemporaryDir>
+
 namespace retrylab {
 
 /// An experiment with everything that a user does to its run, as data, so that it can be played again with one fault removed.
@@ -29,5 +31,23 @@ struct RunPlan
 RunPlan drawRunPlan(int seed);
 /// Plays it on an existing, empty lab file, and removes from it the turns and actions that changed nothing.
 Timeline playRunPlan(RunPlan &plan, const QString &file, WorkerPool &pool);
+
+/// Plays each plan on a new lab file, with forked workers.
+class PlanPlayer
+{
+public:
+    PlanPlayer() { m_pool.forkWorkers(); }
+
+    Timeline play(RunPlan &plan);
+    /// That of the last plan.
+    QString file() const { return m_folder.filePath(QString("lab-%1.sqlite").arg(m_files)); }
+    QString folder() const { return m_folder.path(); }
+    WorkerPool &pool() { return m_pool; }
+
+private:
+    QTemporaryDir m_folder; ///< Outlives the workers, which close their files after a run has ended.
+    WorkerPool m_pool{WorkerPool::defaultProgram(), 0, true};
+    int m_files = 0;
+};
 
 } // namespace retrylab

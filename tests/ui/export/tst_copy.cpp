@@ -454,7 +454,7 @@ private Q_SLOTS:
     void eachHeadingOfACopiedPairIsAboveItsOwnTrace()
     {
         runWith(u"effect-first");
-        QTRY_COMPARE(nextStep(), "Try the fix");
+        QTRY_COMPARE(nextStep(), "Fix: effect and record in one COMMIT");
         click<QPushButton>("nextStep");
         QTRY_COMPARE(now().experiment().design.id, "one-commit");
         settle();

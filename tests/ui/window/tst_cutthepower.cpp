@@ -55,7 +55,7 @@ private Q_SLOTS:
         chooseCut("WAL", "NORMAL");
         run();
         QCOMPARE(now().verdict(), Verdict::Lost);
-        QVERIFY(headlineDetail().contains("Simulated power cut"));
+        QVERIFY(headlineDetail().contains("simulated", Qt::CaseInsensitive));
         QCOMPARE(column("jobs", 0), QStringList{"lost"});
         QVERIFY(find<QTableView>("requests")->model()->index(0, 0).data(RowsModel::GoneRole).toBool());
         showLabTab(TraceColumn::Storage);
@@ -65,14 +65,14 @@ private Q_SLOTS:
 
         auto *safer = find<QPushButton>("nextStep");
         QTRY_VERIFY(safer->isVisible());
-        QCOMPARE(safer->text(), "Run again with FULL");
+        QCOMPARE(safer->text(), "Fix: synchronous = FULL");
         const quint64 before = now().fold();
         QTest::mouseClick(safer, Qt::LeftButton);
         waitForNext(before);
         QCOMPARE(now().verdict(), Verdict::Once);
         QCOMPARE(chosenIn("synchronous"), "FULL");
-        QCOMPARE(outcomes()->count(), 1);
-        QCOMPARE(nextStep(), "Try traffic without the fix");
+        QVERIFY(!outcomes()->isVisible());
+        QCOMPARE(nextStep(), ""); // The guarantees are switched off.
     }
 
     void aDesignOfOnesOwnIsCutLikeAnyOther()
@@ -134,17 +134,18 @@ private Q_SLOTS:
         run();
         QCOMPARE(now().verdict(), Verdict::Corrupt);
         QVERIFY(!find<QAction>("retry")->isEnabled());
-        QVERIFY(outcomes()->accessibleName().contains("sampled"));
+        QVERIFY(outcomes()->whatsThis().contains("A sample"));
         const QList<Verdict> expected{Verdict::Corrupt, Verdict::Lost, Verdict::Lost, Verdict::Half, Verdict::Once};
         QCOMPARE(outcomes()->count(), expected.size());
         for (const int row : {4, 3, 1, 0}) {
             const quint64 before = now().fold();
+            outcomes()->scrollToItem(outcomes()->item(row));
             QTest::mouseClick(outcomes()->viewport(), Qt::LeftButton, {},
                               outcomes()->visualItemRect(outcomes()->item(row)).center());
             waitForNext(before);
             QCOMPARE(now().verdict(), expected[row]);
             QVERIFY(outcomes()->item(row)->text().startsWith("● " + verdictWord(expected[row])));
-            QVERIFY(headlineDetail().contains("Simulated power cut"));
+            QVERIFY(headlineDetail().contains("simulated", Qt::CaseInsensitive));
         }
         chooseFailure(Fault::Kind::Kill); // Back on the user's file, without a question about its rows.
         run();

@@ -124,7 +124,7 @@ private Q_SLOTS:
         click<QPushButton>("doubleMessage");
         QTRY_COMPARE(find<QComboBox>("whichMessage")->count(), 2);
         run();
-        QTRY_COMPARE(nextStep(), "Try the fix");
+        QTRY_COMPARE(nextStep(), "Fix: effect and record in one COMMIT");
         click<QPushButton>("nextStep");
         QTRY_COMPARE(now().experiment().design.id, "one-commit");
         settle();

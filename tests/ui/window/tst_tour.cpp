@@ -61,7 +61,7 @@ private Q_SLOTS:
         QTRY_COMPARE(column("jobs", 0).size(), 6);
         QCOMPARE(killPointOutcomes(), (QStringList{"once", "once", "duplicate", "once", "once"}));
 
-        QTRY_COMPARE(nextStep(), "Try the fix");
+        QTRY_COMPARE(nextStep(), "Fix: effect and record in one COMMIT");
         noteLabels();
         const quint64 faultyRun = now().fold();
         click<QAbstractButton>("nextStep");

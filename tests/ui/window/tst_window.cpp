@@ -53,7 +53,7 @@ private Q_SLOTS:
         QCOMPARE(now().counts(), (Counts{1, 1}));
         QCOMPARE(shownRows(), (Counts{1, 1}));
         QCOMPARE(label("headlineSign"), "✓");
-        QCOMPARE(label("whyTitle"), QCoreApplication::translate("Why", "No effect was duplicated or lost"));
+        QCOMPARE(m_window->view().report().headline.reason.safeguard, Safeguard::Kind::RolledBack);
         QCOMPARE(column("jobs", 1), QStringList{"1"});
         QCOMPARE(column("requests", 2), QStringList{"request-7"});
         QCOMPARE(countsByShell(file()), "1,1");
@@ -76,8 +76,7 @@ private Q_SLOTS:
         QCOMPARE(shownRows(), (Counts{2, 1}));
         QCOMPARE(label("headlineSign"), "✕");
         QCOMPARE(column("jobs", 0), (QStringList{"", RowsModel::tr("copy of %1").arg(1)}));
-        QCOMPARE(label("whyTitle"), QCoreApplication::translate("Why", "Work without a record"));
-        QVERIFY(find<QLabel>("verdict")->isHidden()); // The headline has it.
+        QCOMPARE(m_window->view().report().headline.reason.causes.value(0).kind, CauseKind::NoRecordStored);
         QCOMPARE(countsByShell(file()), "2,1");
     }
 

@@ -248,7 +248,7 @@ protected:
     void settle()
     {
         QTRY_VERIFY(m_window->session().state() == LabSession::State::Idle && now().hasEnded());
-        QTRY_VERIFY(!m_window->view().outcomes().isRunning() && !m_window->view().durability().adviser().isSearching());
+        QTRY_VERIFY(!m_window->view().outcomes().isRunning() && !m_window->view().isTryingFixes());
     }
     void runInLab(const Experiment &experiment)
     {

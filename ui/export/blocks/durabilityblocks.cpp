@@ -32,13 +32,11 @@ std::unique_ptr<FigureBlock> makeLayersBlock(const FigureLook &look, const Recor
     std::vector<std::unique_ptr<FigureBlock>> blocks;
     blocks.push_back(makeLayersBlock(look, storageLayersAt(timeline, timeline.events().size(), now)));
     const QList<CutOutcome> outcomes = cutOutcomesOf(now);
-    if (outcomes.isEmpty() || !listsOutcomes)
+    if (outcomes.size() < 2 || now.cutResults().isRunExtended() || !listsOutcomes)
         return std::move(blocks.front());
-    QStringList lines{cutOutcomesTitle(*now.cut(), now.cutResults().isRunExtended())};
+    QStringList lines;
     for (int i = 0; i < outcomes.size(); ++i)
-        lines << (i == now.cut()->shown ? QStringLiteral("● ") : QStringLiteral("○ ")) +
-                     cutOutcomeLabel(outcomes[i], now.experiment().design.isQueue());
-    lines << cutCoverageText(*now.cut());
+        lines << (i == now.cut()->shown ? QStringLiteral("● ") : QStringLiteral("○ ")) + cutOutcomeLabel(outcomes[i]);
     blocks.push_back(std::make_unique<TextBlock>(look, lines.join(u'\n'), TextBlock::Rank::Plain));
     return std::make_unique<RowBlock>(look, std::move(blocks));
 }

@@ -1,10 +1,7 @@
 #include "pages/course/lessonstage.h"
 
 #include "model/history/safety.h"
-#include "model/history/testedcauses.h"
-#include "narration/powercuttext.h"
 #include "narration/stepbranch.h"
-#include "narration/whytopics.h"
 #include "views/durability/commitpicture.h"
 #include "views/durability/layersview.h"
 #include "views/explanation/whypanel.h"
@@ -47,15 +44,6 @@ QString firstBranchOf(const Design &design)
             return text;
     }
     return {};
-}
-
-/// The rule for a cause says how to remove it, which is the answer to a repair.
-void removeRemedies(Why &why, const Moment &end)
-{
-    if (why.request < 0)
-        return;
-    for (const Cause &cause : testedCauses(end, why.request))
-        why.paragraphs.removeAll(topicOfCause(cause, end.experiment()).paragraph);
 }
 
 } // namespace
@@ -226,12 +214,10 @@ void LessonStage::showPosition(qsizetype count)
     const bool dropsWork = found.mended && found.mended->end == RepairResult::End::DropsWork; // The run itself looks correct.
     const bool isJudged = !found.cut && !dropsWork && timeline().latest().hasEnded();
     const bool isSummary = found.cut || dropsWork || (found.schedules && m_moment == u"all");
-    Why why = isSummary ? explainFinding(found, m_moment)
-                        : explain(timeline().latest(), m_viewer.timelineView()->openedRequest());
-    if (std::ranges::any_of(m_runs, [](const LessonRun &run) { return run.mends.has_value(); }))
-        removeRemedies(why, timeline().latest());
-    if (const QString conditions = cutConditionsSentence(timeline().latest()); !found.cut && !conditions.isEmpty())
-        why.paragraphs.prepend(conditions);
+    const Headline headline = headlineOf(timeline().latest(), m_viewer.timelineView()->openedRequest());
+    Why why = isSummary ? explainFinding(found, m_moment) : Why{headline.text, {headline.detail}};
+    if (why.title.isEmpty())
+        why.title = headline.text;
     why.verdict = isJudged ? std::optional(judgementOf(timeline().latest())) : std::nullopt;
     m_why->show(why);
 }

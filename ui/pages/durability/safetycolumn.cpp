@@ -129,7 +129,7 @@ void SafetyColumn::refresh()
     for (SettingsGrid *grid : {m_grid, m_otherGrid})
         grid->setChosen(m_chosen);
     m_otherGrid->setVisible(showsAllModes());
-    m_title->setText(tr("Which setting is safe?"));
+    m_title->setText(tr("Which setting is safe on Linux?"));
     m_subtitle->setText(tr("The worst outcome of any cut, and the fsyncs per commit. The job and its record are in one COMMIT."));
     m_conclusion->setText(conclusion());
     m_hint->setText(tr("Click a cell to see its worst cut. A killed process loses no commit at any setting."));

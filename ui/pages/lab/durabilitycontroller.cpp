@@ -2,7 +2,6 @@
 
 #include "model/history/runfacts.h"
 #include "pages/lab/state/experimentmodel.h"
-#include "pages/lab/state/killpointoutcomes.h"
 #include "pages/lab/state/playbackmodel.h"
 #include "pages/lab/tracecolumn.h"
 #include "session/labsession.h"
@@ -12,18 +11,23 @@
 #include "views/durability/levelgridview.h"
 
 #include <algorithm>
+#include <utility>
 
 namespace retrylab {
 
 DurabilityController::DurabilityController(LabSession &session, ExperimentModel &settings, PlaybackModel &playback,
-                                           const KillPointOutcomes &outcomes, TraceColumn &column)
-    : m_session(session), m_settings(settings), m_playback(playback), m_outcomes(outcomes), m_column(column),
-      m_levels(session.workerProgram()), m_adviser(session.workerProgram())
+                                           TraceColumn &column)
+    : m_session(session), m_settings(settings), m_playback(playback), m_column(column), m_levels(session.workerProgram())
 {
     m_layersTimer.setInterval(250); // As for the timeline: labels that change more often cannot be read.
     m_layersTimer.callOnTimeout(this, [this] { showLayers(m_playback.moment()); });
     connect(&playback, &PlaybackModel::momentChanged, this, &DurabilityController::showMoment);
     connect(&column.cutOutcomes(), &CutOutcomeList::picked, this, &DurabilityController::runOutcome);
+
+    connect(&session, &LabSession::timelineReset, this, [this] {
+        if (std::exchange(m_showsLiveOnStart, false))
+            m_playback.showLive();
+    });
 
     connect(&playback, &PlaybackModel::subjectChanged, this, &DurabilityController::updateGrid);
     connect(&settings, &ExperimentModel::changed, this, &DurabilityController::updateGrid);
@@ -54,13 +58,6 @@ void DurabilityController::showMoment(const Moment &moment)
     else if (!m_layersTimer.isActive())
         m_layersTimer.start();
     m_column.cutOutcomes().setMoment(moment);
-    m_adviser.setMoment(m_playback.timeline().latest(), !m_outcomes.awaitsAnyPrediction());
-}
-
-void DurabilityController::setPageVisible(bool isVisible)
-{
-    m_levels.setPageVisible(isVisible);
-    m_adviser.setPageVisible(isVisible);
 }
 
 void DurabilityController::showLayers(const Moment &moment)
@@ -83,41 +80,11 @@ void DurabilityController::runOutcome(int outcome)
     run.experiment.cutOutcome = outcome;
     const auto restart = std::ranges::find_if(run.events, [](const Event &event) { return event.cut.has_value(); });
     const qsizetype before = restart - run.events.begin();
-    if (!m_playback.isLive())
-        m_playback.showLive();
+    m_showsLiveOnStart = !m_playback.isLive(); // Not yet, because the lab may first ask before it empties the file.
     if (Replayer::problemOf(run, before).isEmpty())
         m_session.resume(run, before, [](Run &resumed) { resumed.setPace(Run::Unlimited); });
     else
         m_session.start(experimentToRepeat(run), Run::Unlimited);
-}
-
-void DurabilityController::runAtDurableLevel()
-{
-    const std::optional<Experiment> fix = m_adviser.atDurableLevel();
-    if (!fix)
-        return;
-    m_settings.edit([&fix](Experiment &experiment) {
-        const bool emptiesFirst = experiment.emptyFirst;
-        experiment = *fix;
-        experiment.emptyFirst = emptiesFirst;
-    });
-    Q_EMIT runWanted();
-}
-
-/// It changes the user's own settings if they can express that cut, so that the level that is chosen next stays too.
-void DurabilityController::runBreakingCut()
-{
-    const std::optional<Experiment> cut = m_adviser.breakingCut();
-    if (!cut)
-        return;
-    Experiment moved = m_settings.current();
-    moved.fault = cut->fault;
-    moved.cutOutcome = 0;
-    if (moved == *cut)
-        m_settings.edit([&moved](Experiment &experiment) { experiment = moved; });
-    else
-        m_settings.tryOut(*cut, [] { return tr("Counterexample"); });
-    Q_EMIT runWanted();
 }
 
 } // namespace retrylab

@@ -1,6 +1,5 @@
 #pragma once
 
-#include "pages/lab/cutadviser.h"
 #include "pages/lab/levelcontroller.h"
 
 #include <QTimer>
@@ -8,7 +7,6 @@
 namespace retrylab {
 
 class ExperimentModel;
-class KillPointOutcomes;
 class LabSession;
 class PlaybackModel;
 class TraceColumn;
@@ -20,19 +18,14 @@ class DurabilityController : public QObject
     Q_OBJECT
 public:
     /// All arguments must outlive it.
-    DurabilityController(LabSession &session, ExperimentModel &settings, PlaybackModel &playback,
-                         const KillPointOutcomes &outcomes, TraceColumn &column);
+    DurabilityController(LabSession &session, ExperimentModel &settings, PlaybackModel &playback, TraceColumn &column);
 
     /// Empty or incomplete while its runs are in progress.
     const LevelGrid &grid() const { return m_levels.grid(); }
     /// The grid, if it is shown and complete.
     std::optional<LevelGrid> shownGrid() const;
-    const CutAdviser &adviser() const { return m_adviser; }
     /// See FailedWork::setPageVisible().
-    void setPageVisible(bool isVisible);
-    /// Each runs that advice of the adviser, if there is any.
-    void runAtDurableLevel();
-    void runBreakingCut();
+    void setPageVisible(bool isVisible) { m_levels.setPageVisible(isVisible); }
 
 Q_SIGNALS:
     void gridChanged();
@@ -48,11 +41,10 @@ private:
     LabSession &m_session;
     ExperimentModel &m_settings;
     PlaybackModel &m_playback;
-    const KillPointOutcomes &m_outcomes;
     TraceColumn &m_column;
     LevelController m_levels;
-    CutAdviser m_adviser;
-    QTimer m_layersTimer; ///< Limits updates during traffic, and while another program keeps writing.
+    bool m_showsLiveOnStart = false; ///< Another outcome of a saved run was asked for.
+    QTimer m_layersTimer;            ///< Limits updates during traffic, and while another program keeps writing.
 };
 
 } // namespace retrylab

@@ -22,9 +22,13 @@
 #include "views/explanation/headlinebar.h"
 #include "views/guarantees/guaranteerow.h"
 #include "views/run/runfigure.h"
+#include "views/timeline/requestscene.h"
 #include "views/timeline/timelineview.h"
 
+#include <QAction>
 #include <QEvent>
+
+#include <utility>
 
 namespace retrylab {
 
@@ -55,27 +59,18 @@ LabView::LabView(LabSession &session, QWidget *parent)
                                  new TableColumn(session, m_playback, m_viewer.tables()),
                                  new SettingsDrawer(m_settings, m_outcomes)},
       m_tools(new LabTools(this)), m_layout(*this, m_columns, m_settings, m_toggles),
-      m_durability(session, m_settings, m_playback, m_outcomes, *m_columns.trace),
+      m_durability(session, m_settings, m_playback, *m_columns.trace),
       m_traffic(session, m_settings, m_tracker, m_playback, *m_columns.trace),
-      m_guarantees(m_settings, m_playback, m_predictions, m_outcomes, m_toggles, m_columns.setup->guarantees()),
-      m_narrator(session, m_settings, m_tracker, m_playback, m_predictions, m_durability, m_outcomes,
-                 m_columns.trace->headline()),
-      m_explanation(m_playback, m_tracker, m_toggles, *m_viewer.timelineView()),
-      m_nextStep(m_settings, m_playback, m_tracker, m_durability, m_columns.trace->headline()),
       m_scenarios(session, m_settings, m_playback, m_predictions), m_comparisons(session, m_playback, m_layout),
-      m_caption(m_settings, m_playback, m_scenarios, m_comparisons, m_layout),
       m_manual(session, m_settings, m_playback, m_predictions, *m_columns.trace),
       m_presenter(session, m_playback, m_predictions, m_comparisons, m_tracker, m_columns.trace->headline()),
-      m_rehearsal(session.workerProgram(), m_playback)
+      m_rehearsal(session.workerProgram(), m_playback), m_fixes(session.workerProgram())
 {
     connectSetup();
     connectTrace();
     connectSession();
     connectPresenting();
-    m_narrator.subscribe();
-    m_nextStep.subscribe();
-    connect(&m_nextStep, &NextStepController::runWanted, this, &LabView::runWanted);
-    connect(&m_nextStep, &NextStepController::lessonsWanted, this, &LabView::lessonsWanted);
+    connectReport();
     connect(&m_traffic, &TrafficController::runWanted, this, &LabView::runWanted);
     connect(&m_durability, &DurabilityController::runWanted, this, &LabView::runWanted);
     m_settings.set(ExperimentModel::defaults());
@@ -111,16 +106,11 @@ void LabView::connectTrace()
     connect(&m_playback, &PlaybackModel::subjectChanged, this, &LabView::updateSubject);
     connect(&m_playback, &PlaybackModel::momentChanged, &trace->code(), &CodePanel::setMoment);
     connect(&m_playback, &PlaybackModel::momentChanged, this, [this, trace](const Moment &moment) {
-        offerResults();
         trace->timeline().setFileName(m_playback.fileName(m_session.file()));
         const std::optional<CrashQuestion> question = m_predictions.visibleQuestion();
         trace->timeline().setQuestion(question ? std::optional(moment.assessment().indexOf(question->request)) : std::nullopt);
         m_columns.setup->setAsking(question.has_value());
     });
-    connect(&trace->timeline(), &TimelineView::lessonWanted, this, &PageView::lessonRequested);
-    connect(&m_settings, &ExperimentModel::changed, &m_explanation, &ExplanationController::update);
-    connect(&m_predictions, &PredictionController::liveQuestionChanged, this, &LabView::offerResults);
-    connect(&m_outcomes, &KillPointOutcomes::changed, this, &LabView::offerResults);
     // Closed panels are not updated. Queued, because a panel may open while the models are announcing a change.
     connect(&m_toggles, &PanelToggles::changed, &m_playback, &PlaybackModel::refresh, Qt::QueuedConnection);
 }
@@ -138,11 +128,13 @@ void LabView::connectSession()
             m_predictions.askAboutLiveRun();
     });
     connect(&m_session, &LabSession::timelineReset, this, [this] {
+        m_hasOnlyStepped = m_session.state() == LabSession::State::Paused;
         m_predictions.closeLiveQuestion();
         m_playback.liveRestarted();
     });
     connect(&m_session, &LabSession::timelineGrew, &m_playback, &PlaybackModel::sync);
     connect(&m_session, &LabSession::stateChanged, this, [this](LabSession::State state) {
+        m_hasOnlyStepped = false;
         if (state != LabSession::State::Paused)
             m_predictions.closeLiveQuestion();
         m_playback.refresh();
@@ -154,10 +146,8 @@ void LabView::connectPresenting()
     connect(m_tools, &LabTools::addWanted, this, &PageView::addToLectureRequested);
     connect(m_columns.trace, &TraceColumn::comparisonWanted, &m_comparisons, &ComparisonController::compareWithPrevious);
     connect(&m_comparisons, &ComparisonController::visibilityChanged, this, &LabView::updateSubject);
-    connect(&m_comparisons, &ComparisonController::visibilityChanged, this, &LabView::offerRunActions);
     connect(&m_comparisons, &ComparisonController::trafficPairWanted, this,
             [this](const Recording &pair) { showSavedRun({pair}); });
-    connect(&m_playback, &PlaybackModel::momentChanged, this, &LabView::offerRunActions);
     connect(&m_scenarios, &ScenarioController::ready, &m_presenter, &Presenter::noteScenarioReady);
     connect(&m_presenter, &Presenter::continueWanted, this, &LabView::continueWanted);
     connect(&m_presenter, &Presenter::whatIfWanted, &m_scenarios, [this] {
@@ -174,33 +164,44 @@ void LabView::connectPresenting()
     addActions(m_toggles.lectureActions()); // Their keys work while the menus are hidden.
 }
 
+void LabView::connectReport()
+{
+    connect(&m_settings, &ExperimentModel::changed, this, &LabView::refresh);
+    connect(&m_tracker, &SettingsTracker::changed, this, &LabView::refresh);
+    connect(&m_playback, &PlaybackModel::momentChanged, this, &LabView::refresh);
+    connect(&m_playback, &PlaybackModel::requestSelected, this, &LabView::refresh);
+    connect(&m_predictions, &PredictionController::liveQuestionChanged, this, &LabView::refresh);
+    connect(&m_outcomes, &KillPointOutcomes::changed, this, &LabView::refresh);
+    connect(&m_toggles, &PanelToggles::changed, this, &LabView::refresh);
+    connect(&m_scenarios, &ScenarioController::currentChanged, this, &LabView::refresh);
+    connect(&m_comparisons, &ComparisonController::visibilityChanged, this, &LabView::refresh);
+    connect(&m_durability, &DurabilityController::gridChanged, this, &LabView::refresh);
+    connect(&m_columns.setup->guarantees(), &GuaranteeRow::changed, this, &LabView::refresh);
+    connect(&m_fixes, &FixSource::finished, this, &LabView::refresh);
+
+    HeadlineBar *headline = &m_columns.trace->headline();
+    connect(headline, &HeadlineBar::nextStepWanted, this, &LabView::takeSuggestion);
+    connect(headline, &HeadlineBar::linkActivated, this, [this] {
+        if (m_report.offersCourse)
+            Q_EMIT lessonsWanted();
+        else
+            Q_EMIT lessonRequested(QString(m_report.lesson));
+    });
+    connect(m_toggles.action(PanelToggles::Explanation), &QAction::toggled, this, [this](bool isWanted) {
+        const Moment &end = m_playback.timeline().latest();
+        const bool needsTrace = isWanted && m_playback.selectedRequest() < 0 && !hasFewRequests(end.experiment());
+        if (std::exchange(m_hasOpenedTrace, needsTrace) || needsTrace)
+            m_playback.selectRequest(needsTrace ? keyRequest(end) : -1);
+    });
+    m_columns.setup->guarantees().hide();
+}
+
 void LabView::updateSubject()
 {
     if (subject() != PageSubject::LiveRun && m_session.state() == LabSession::State::Running)
         m_session.setPace(Run::Paused); // Nobody would see it, and the run controls no longer refer to it.
     Q_EMIT toolbarPlaceChanged();
     Q_EMIT subjectChanged();
-}
-
-/// The explanation and the grid of levels would give an answer away.
-void LabView::offerResults()
-{
-    const bool isAsking = m_playback.isLive() ? m_predictions.hasLiveQuestion() : m_predictions.isAsking();
-    const bool hasResult = m_playback.isOfRun() && m_playback.timeline().latest().hasEnded() && !m_playback.hasUnrevealed() &&
-                           !m_scenarios.isStarting();
-    m_toggles.setExplanationOffered(!isAsking && (!m_playback.isPresenting() || hasResult));
-    m_explanation.update();
-    const bool offersLevels = !m_predictions.isAsking() && !m_outcomes.awaitsAnyPrediction();
-    m_columns.setup->setLevelsOffered(offersLevels);
-    m_columns.trace->setLevelsOffered(offersLevels);
-}
-
-void LabView::offerRunActions()
-{
-    const bool hasActions = hasFinishedRun() && !m_playback.isPresenting();
-    m_tools->setCanAdd(hasActions || subject() == PageSubject::Grid); // For the grid, a click says what to add instead.
-    m_columns.trace->setComparisonOffered(hasActions && !m_playback.timeline().experiment().isTraffic() &&
-                                          m_comparisons.previousRun());
 }
 
 void LabView::showSavedRun(const SavedRun &run)
@@ -290,7 +291,7 @@ bool LabView::stepRow(int by)
 
 bool LabView::awaitsResults() const
 {
-    return m_outcomes.isRunning() || m_durability.adviser().isSearching() || m_columns.setup->guarantees().isSearching() ||
+    return m_outcomes.isRunning() || m_fixes.isSearching() || m_columns.setup->guarantees().isSearching() ||
            m_rehearsal.isRunning();
 }
 
@@ -380,12 +381,14 @@ void LabView::showEvent(QShowEvent *)
 {
     m_outcomes.setPageVisible(true);
     m_durability.setPageVisible(true);
+    m_fixes.setPageVisible(true);
 }
 
 void LabView::hideEvent(QHideEvent *)
 {
     m_outcomes.setPageVisible(false);
     m_durability.setPageVisible(false);
+    m_fixes.setPageVisible(false);
 }
 
 void LabView::changeEvent(QEvent *event)

@@ -1,15 +1,11 @@
 #pragma once
 
+#include "advice/labreport.h"
 #include "pages/lab/durabilitycontroller.h"
-#include "pages/lab/explanationcontroller.h"
-#include "pages/lab/guaranteecontroller.h"
 #include "pages/lab/lablayout.h"
-#include "pages/lab/labnarrator.h"
 #include "pages/lab/manualcontroller.h"
-#include "pages/lab/nextstep.h"
 #include "pages/lab/paneltoggles.h"
 #include "pages/lab/comparisoncontroller.h"
-#include "pages/lab/examplecaption.h"
 #include "pages/lab/presenter.h"
 #include "pages/lab/presentation/rehearsal.h"
 #include "pages/lab/presentation/scenariocontroller.h"
@@ -19,6 +15,7 @@
 #include "pages/lab/state/predictioncontroller.h"
 #include "pages/lab/state/settingstracker.h"
 #include "pages/lab/trafficcontroller.h"
+#include "session/fixsource.h"
 #include "session/labsession.h"
 #include "session/pageview.h"
 #include "views/run/runviewer.h"
@@ -42,19 +39,16 @@ class SavedRunBar;
 ///   KillPointOutcomes     the outcome at each kill point
 ///   DurabilityController  the storage layers, power-cut outcomes and synchronous levels
 ///   TrafficController     the earlier traffic runs, and restarting traffic with new settings
-///   GuaranteeController   which faults the run's design survives
 ///   ManualController      choosing workers, message faults and resuming
 ///   ScenarioController    the chosen example
-///   ExampleCaption        its caption and conclusion
 ///   ComparisonController  two runs side by side
 ///   Presenter             moving through a run
-///   ExplanationController the explanation under the trace
-///   NextStepController    what the headline suggests after a result
+///   FixSource             the background runs that try fixes
 ///   PanelToggles          which optional panels are open
 ///   LabLayout             where the columns are
 ///
 /// A panel subscribes to ExperimentModel::changed() or PlaybackModel::momentChanged(). A control changes the settings with
-/// ExperimentModel::edit().
+/// ExperimentModel::edit(). What the page says comes from reportOf(), which refresh() calls whenever any of its inputs changes.
 class LabView : public PageView
 {
     Q_OBJECT
@@ -78,8 +72,10 @@ public:
     void showLive() { m_playback.showLive(); }
     PageSubject subject() const { return showsTwoRuns() ? PageSubject::Recording : m_playback.subject(); }
     bool showsTwoRuns() const { return m_comparisons.view() != nullptr; }
-    /// A background run has yet to deliver an outcome, a guarantee or the next step.
+    /// A background run has yet to deliver an outcome, a guarantee or a fix.
     bool awaitsResults() const;
+    bool isTryingFixes() const { return m_fixes.isSearching(); }
+    const LabReport &report() const { return m_report; }
     const KillPointOutcomes &outcomes() const { return m_outcomes; }
     const DurabilityController &durability() const { return m_durability; }
     const PlaybackModel &playback() const { return m_playback; }
@@ -168,8 +164,17 @@ private:
     void connectSession();
     void connectPresenting();
     void updateSubject();
-    void offerResults();
+    void connectReport();
+
+    // labviewreport.cpp
+    LabState currentState() const;
+    void refresh();
+    void showHeadline();
+    void showGuarantees();
+    void showAccount();
+    void showExample();
     void offerRunActions();
+    void takeSuggestion();
 
     LabSession &m_session;
     ExperimentModel m_settings;
@@ -184,17 +189,17 @@ private:
     LabLayout m_layout;
     DurabilityController m_durability;
     TrafficController m_traffic;
-    GuaranteeController m_guarantees;
-    LabNarrator m_narrator;
-    ExplanationController m_explanation;
-    NextStepController m_nextStep;
     ScenarioController m_scenarios;
     ComparisonController m_comparisons;
-    ExampleCaption m_caption;
     ManualController m_manual;
     Presenter m_presenter;
     Rehearsal m_rehearsal;
+    FixSource m_fixes;
     SavedRunBar *m_savedRuns = nullptr;
+    LabReport m_report;
+    bool m_isRefreshing = false, m_needsRefresh = false;
+    bool m_hasOnlyStepped = false; ///< See LabState.
+    bool m_hasOpenedTrace = false; ///< For the presenter's account, in place of the cells of traffic.
 };
 
 } // namespace retrylab

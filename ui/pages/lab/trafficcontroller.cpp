@@ -1,9 +1,9 @@
 #include "pages/lab/trafficcontroller.h"
 
+#include "advice/fixes.h"
 #include "export/lecture/trafficcaption.h"
 #include "model/experiment/tellinggap.h"
 #include "narration/scoretext.h"
-#include "pages/lab/knownfix.h"
 #include "pages/lab/state/experimentmodel.h"
 #include "pages/lab/state/playbackmodel.h"
 #include "pages/lab/state/settingstracker.h"

@@ -1,6 +1,5 @@
 #include "pages/puzzles/puzzlestage.h"
 
-#include "narration/why.h"
 #include "pages/puzzles/scrollpane.h"
 #include "views/explanation/headlinebar.h"
 #include "views/questions/questionbox.h"
@@ -98,13 +97,12 @@ void PuzzleStage::setLimits(const QStringList &limits, bool hasMoved)
     m_header->setMaxPercent(hasMoved ? kPlayingHeaderPercent : kOpeningHeaderPercent);
 }
 
-void PuzzleStage::setRecording(const Recording &recording, const std::optional<Why> &explanation)
+void PuzzleStage::setRecording(const Recording &recording)
 {
     m_viewer.showRecording(recording);
     m_guide->setExperiment(recording.experiment);
     for (QTableView *table : findChildren<QTableView *>())
         table->setFocusPolicy(Qt::TabFocus);
-    m_viewer.timelineView()->setExplanation(explanation);
 }
 
 void PuzzleStage::showTrace()

@@ -27,7 +27,7 @@ public:
     void setTexts(const QString &title, const QString &intro, const QString &hints, const QString &keys);
     /// Before the first move, the trace is nearly empty, so the texts above it get more room.
     void setLimits(const QStringList &limits, bool hasMoved);
-    void setRecording(const Recording &recording, const std::optional<Why> &explanation);
+    void setRecording(const Recording &recording);
     void showTrace();
     void setTabOrderAfter(QWidget *previous);
 

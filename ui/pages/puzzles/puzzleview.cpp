@@ -239,7 +239,7 @@ void PuzzleView::refresh()
         hints << u"**%1** %2"_s.arg(tr("Hint:"), hint.trimmed());
     m_stage->setTexts(prose.title, intro, hints.isEmpty() ? QString() : toHtml(hints.join(u"  \n")), keysText());
     m_stage->setLimits(puzzleLimits(m_puzzle, m_state), !m_state.moves.isEmpty());
-    m_stage->setRecording(m_recording, puzzleExplanation(m_state));
+    m_stage->setRecording(m_recording);
     m_stage->headline().showHeadline(puzzleHeadline(*m_question, m_state, m_recording, m_followsSolution));
     m_column->setState(*m_lesson, *m_question, m_state, m_recording.events);
     showControls(asked.hints.size());

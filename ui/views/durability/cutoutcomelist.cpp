@@ -6,7 +6,6 @@
 #include "widgets/verdictpainting.h"
 
 #include <QEvent>
-#include <QLabel>
 #include <QListWidget>
 #include <QVBoxLayout>
 
@@ -15,20 +14,22 @@
 
 namespace retrylab {
 
-CutOutcomeList::CutOutcomeList(QWidget *parent) : QWidget(parent), m_title(new QLabel), m_list(new QListWidget)
+namespace {
+constexpr int kChoicePadding = 8; // In pixels.
+}
+
+CutOutcomeList::CutOutcomeList(QWidget *parent) : QWidget(parent), m_list(new QListWidget)
 {
-    QFont bold = m_title->font();
-    bold.setBold(true);
-    m_title->setFont(bold);
-    m_title->setWordWrap(true);
     m_list->setObjectName(QStringLiteral("cutOutcomes"));
     m_list->setSelectionMode(QAbstractItemView::NoSelection); // The verdict colours stay visible.
     m_list->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+    m_list->setFlow(QListView::LeftToRight);
+    m_list->setWrapping(true);
+    m_list->setResizeMode(QListView::Adjust);
+    m_list->setFrameShape(QFrame::NoFrame);
     m_list->setCursor(Qt::PointingHandCursor);
     auto *layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
-    layout->setSpacing(3);
-    layout->addWidget(m_title);
     layout->addWidget(m_list);
     setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Maximum);
     for (const auto signal : {&QListWidget::itemClicked, &QListWidget::itemActivated})
@@ -54,14 +55,10 @@ void CutOutcomeList::setMoment(const Moment &moment)
     m_hasSeveralRequests = moment.experiment().sendsOrders() || moment.experiment().requestsEach > 1;
     PowerCutReport report = *moment.cut();
     report.outcomes = cutOutcomesOf(moment);
-    setVisible(!report.outcomes.isEmpty());
+    setVisible(report.outcomes.size() > 1 && !moment.cutResults().isRunExtended());
     m_cutsPower = moment.experiment().fault.cutsPower() || moment.experiment().cutAfterRequests > 0;
     reservePlace(*this, m_isSteady && m_cutsPower);
-    m_isQueue = moment.experiment().design.isQueue();
-    const bool wasExtended = std::exchange(m_isRunExtended, moment.cutResults().isRunExtended());
-    const bool hasSameCauses = std::ranges::equal(m_report.outcomes, report.outcomes, {}, &CutOutcome::causes,
-                                                  &CutOutcome::causes);
-    if (std::exchange(m_report, report) != report || wasExtended != m_isRunExtended || !hasSameCauses)
+    if (std::exchange(m_report, report) != report)
         fill();
 }
 
@@ -70,9 +67,6 @@ void CutOutcomeList::setSteady(bool steady)
     if (std::exchange(m_isSteady, steady) == steady)
         return;
     reservePlace(*this, steady && m_cutsPower);
-    m_list->setWordWrap(steady);
-    m_title->setWordWrap(!steady);
-    m_title->setSizePolicy(steady ? QSizePolicy::Ignored : QSizePolicy::Preferred, QSizePolicy::Preferred);
     fill();
 }
 
@@ -81,12 +75,11 @@ QStringList CutOutcomeList::distinctLabels() const
 {
     QStringList plain, withJobs, withRecords;
     for (const CutOutcome &outcome : m_report.outcomes) {
-        const QString label = cutOutcomeLabel(outcome, m_isQueue);
+        const QString label = cutOutcomeLabel(outcome);
         const auto &left = outcome.result.afterKill;
         plain << label;
-        withJobs << (left ? label + u' ' + tr("(jobs at restart: %L1)").arg(left->jobs) : label);
-        withRecords << (left ? label + u' ' + tr("(at restart: jobs %L1, records %L2)").arg(left->jobs).arg(left->records)
-                             : label);
+        withJobs << (left ? tr("%1, jobs at restart: %L2").arg(label).arg(left->jobs) : label);
+        withRecords << (left ? tr("%1, at restart: jobs %L2, records %L3").arg(label).arg(left->jobs).arg(left->records) : label);
     }
     const auto areDistinct = [](QStringList labels) { return labels.removeDuplicates() == 0; };
     return !m_hasSeveralRequests && areDistinct(plain) ? plain : areDistinct(withJobs) ? withJobs : withRecords;
@@ -94,38 +87,54 @@ QStringList CutOutcomeList::distinctLabels() const
 
 void CutOutcomeList::fill()
 {
-    constexpr int maxVisibleRows = 5, steadyRows = 3;
-    const int count = int(m_report.outcomes.size()), rowHeight = fontMetrics().height() + 6;
+    const int count = int(m_report.outcomes.size());
     while (m_list->count() > count)
         delete m_list->item(m_list->count() - 1);
     const QStringList labels = distinctLabels();
-    const bool hasCounts = std::ranges::any_of(labels, [](const QString &label) { return label.endsWith(u')'); });
-    m_list->setTextElideMode(hasCounts ? Qt::ElideMiddle : Qt::ElideRight); // The counts stay visible.
+    m_list->setTextElideMode(Qt::ElideMiddle); // The verdict and the counts stay visible.
     for (int row = 0; row < count; ++row) {
         if (row == m_list->count())
             m_list->addItem(QString());
         const CutOutcome &outcome = m_report.outcomes[row];
         const bool isShown = row == m_report.shown;
-        const auto [ink, paper] = verdictColors(
-            m_isRunExtended ? Judgement() : outcome.result.judgement().value_or(Verdict::Nothing), colorsOf(palette()));
+        const auto [ink, paper] = verdictColors(outcome.result.judgement().value_or(Verdict::Nothing), colorsOf(palette()));
         const QString &label = labels[row];
         const QString detail = cutOutcomeDetail(outcome);
         QListWidgetItem *item = m_list->item(row);
         item->setText((isShown ? QStringLiteral("● ") : QStringLiteral("○ ")) + label);
-        item->setToolTip(label + u'\n' + detail + (isShown ? QString() : u'\n' + tr("Click to run this outcome.")));
+        item->setToolTip(cutEffectSentence(outcome.effect) + u'\n' + detail +
+                         (isShown ? QString() : u'\n' + tr("Click to run this outcome.")));
         item->setData(Qt::AccessibleTextRole, (isShown ? tr("%1 (shown)").arg(label) : label) + QStringLiteral(". ") + detail);
         item->setForeground(ink);
         item->setBackground(isShown ? QBrush(paper) : QBrush());
-        item->setSizeHint(m_isSteady ? QSize() : QSize(0, rowHeight));
     }
     m_list->setCurrentRow(m_report.shown);
-    m_list->setFixedHeight((m_isSteady ? steadyRows : std::min(count, maxVisibleRows)) * rowHeight + 2 * m_list->frameWidth());
-    m_title->setMaximumHeight(m_isSteady ? rowHeight : QWIDGETSIZE_MAX);
-    m_title->setMinimumHeight(m_isSteady ? rowHeight : 0);
-    m_title->setText(count > 0 ? cutOutcomesTitle(m_report, m_isRunExtended) : QString());
-    m_title->setToolTip(count > 0 ? cutCoverageText(m_report) : QString());
-    m_list->setAccessibleName(m_title->text());
-    m_list->setWhatsThis(m_title->toolTip());
+    m_list->setAccessibleName(tr("Possible outcomes of the power cut"));
+    m_list->setWhatsThis(cutCoverageText(m_report));
+    fitHeight();
+}
+
+/// The row wraps where it does not fit, and scrolls from the third line.
+void CutOutcomeList::fitHeight()
+{
+    constexpr int maxLines = 2;
+    const int rowHeight = fontMetrics().height() + kChoicePadding;
+    int lines = 1, used = 0;
+    for (int row = 0; row < m_list->count(); ++row) {
+        const int needed = std::min(fontMetrics().horizontalAdvance(m_list->item(row)->text()) + 2 * kChoicePadding, width() - 1);
+        m_list->item(row)->setSizeHint({needed, rowHeight});
+        used += needed;
+        if (used >= width()) {
+            ++lines;
+            used = needed;
+        }
+    }
+    m_list->setFixedHeight((m_isSteady ? maxLines : std::min(lines, maxLines)) * rowHeight);
+}
+
+void CutOutcomeList::resizeEvent(QResizeEvent *)
+{
+    fitHeight();
 }
 
 void CutOutcomeList::changeEvent(QEvent *event)

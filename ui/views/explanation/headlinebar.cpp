@@ -4,6 +4,7 @@
 #include "widgets/audiencesize.h"
 #include "widgets/fittedlabel.h"
 #include "widgets/screenreader.h"
+#include "widgets/textwidgets.h"
 #include "widgets/theme.h"
 #include "widgets/verdictpainting.h"
 
@@ -13,6 +14,7 @@
 #include <QLabel>
 #include <QPainter>
 #include <QPushButton>
+#include <QTextDocument>
 
 #include <algorithm>
 #include <utility>
@@ -28,12 +30,27 @@ void setFontPixels(QWidget &widget, int pixels)
     widget.setFont(sized);
 }
 
+/// A button takes an ampersand for a mnemonic.
+QString literalLabel(QString text)
+{
+    return text.replace(u'&', QStringLiteral("&&"));
+}
+
+/// Breaks the line at the first space after its middle.
+QString inTwoLines(QString text)
+{
+    const qsizetype space = text.indexOf(u' ', text.size() / 2);
+    return space < 0 ? text : text.replace(space, 1, u'\n');
+}
+
 } // namespace
 
 HeadlineBar::HeadlineBar(QWidget *parent)
     : QWidget(parent), m_sign(new QLabel), m_text(new FittedLabel), m_detail(new FittedLabel), m_feedback(new FittedLabel),
-      m_class(new QCheckBox), m_continue(new QPushButton), m_next(new QPushButton), m_words(new QVBoxLayout),
-      m_pollControls(new QVBoxLayout), m_choicesBeside(new QHBoxLayout), m_choicesBelow(new QHBoxLayout)
+      m_class(new QCheckBox), m_continue(new QPushButton), m_next(new QPushButton), m_link(new LinkButton("lessonLink")),
+      m_words(new QVBoxLayout), m_pollControls(new QVBoxLayout), m_adviceRow(new QWidget),
+      m_advice(new QBoxLayout(QBoxLayout::LeftToRight, m_adviceRow)), m_choicesBeside(new QHBoxLayout),
+      m_choicesBelow(new QHBoxLayout)
 {
     setObjectName(QStringLiteral("headline"));
     QFont bold = font();
@@ -81,8 +98,16 @@ HeadlineBar::HeadlineBar(QWidget *parent)
     m_pollControls->addWidget(m_continue);
     m_pollControls->addWidget(m_class);
     layout->addLayout(m_pollControls);
-    m_choicesBeside->addWidget(m_feedback, 1);
-    m_choicesBeside->addWidget(m_next);
+    auto *asides = new QVBoxLayout;
+    asides->setSpacing(0);
+    asides->addWidget(m_feedback, 1);
+    asides->addWidget(m_link, 0, Qt::AlignLeft);
+    m_advice->setContentsMargins({});
+    m_advice->addWidget(m_next, 0, Qt::AlignLeft | Qt::AlignVCenter);
+    m_advice->addLayout(asides, 1);
+    m_adviceRow->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored); // A long label must not widen the column.
+    m_choicesBeside->addWidget(m_adviceRow, 1);
+    connect(m_link, &QToolButton::clicked, this, &HeadlineBar::linkActivated);
     connect(m_next, &QPushButton::clicked, this, &HeadlineBar::nextStepWanted);
     connect(m_class, &QCheckBox::toggled, this, &HeadlineBar::showVotes);
     connect(m_continue, &QPushButton::clicked, this, &HeadlineBar::submit);
@@ -125,9 +150,17 @@ void HeadlineBar::ask(const CrashQuestion &question, bool maySkip, const QString
 void HeadlineBar::setNextStep(const QString &text, const QString &toolTip)
 {
     m_next->setToolTip(toolTip);
-    if (text == m_next->text())
+    if (std::exchange(m_nextText, text) == text)
         return;
-    m_next->setText(text);
+    m_next->setText(literalLabel(text));
+    update();
+}
+
+void HeadlineBar::setLink(const QString &text)
+{
+    if (text == m_link->text())
+        return;
+    m_link->setText(text);
     update();
 }
 
@@ -179,7 +212,7 @@ void HeadlineBar::fitColumn()
     const int title = std::max(em * 3, heightOf(*m_text, room - 3 * em));
     const int detail = std::max(m_reservesRoom ? em * (width() < wideColumn * em ? 13 : 10) / 4 : 0, heightOf(*m_detail, room));
     const bool hasLastRow = m_reservesRoom || m_question || !m_next->isHidden() || !m_feedbackText.isEmpty();
-    const int buttons = hasLastRow ? std::max(em * 11 / 5, heightOf(*m_feedback, room - m_next->sizeHint().width() - 10)) : 0;
+    const int buttons = hasLastRow ? std::max(em * 5 / 2, m_question ? 0 : fitAdvice(room)) : 0;
     m_words->setStretch(0, title);
     m_words->setStretch(1, detail);
     auto *rows = static_cast<QVBoxLayout *>(layout());
@@ -189,6 +222,24 @@ void HeadlineBar::fitColumn()
     m_text->setPixelRange(leastTitle, pixels * 7 / 3);
     for (FittedLabel *label : {m_detail, m_feedback})
         label->setPixelRange(pixels, leastTitle);
+}
+
+/// Puts the feedback and the link below the button if they do not fit beside it, and returns the height that all three need.
+int HeadlineBar::fitAdvice(int room)
+{
+    constexpr int buttonPadding = 24, gap = 10;
+    const bool isTooLong = m_next->fontMetrics().horizontalAdvance(m_nextText) + buttonPadding > room;
+    m_next->setMinimumHeight(fontMetrics().height() * (isTooLong ? 3 : 2));
+    m_next->setText(literalLabel(isTooLong ? inTwoLines(m_nextText) : m_nextText));
+    const QSize button = m_next->isHidden() ? QSize(0, 0) : m_next->sizeHint().expandedTo(m_next->minimumSize());
+    const QSize link = m_link->isHidden() ? QSize(0, 0) : m_link->sizeHint();
+    const int beside = room - button.width() - gap;
+    const bool isStacked = beside < std::max(link.width(), fontMetrics().horizontalAdvance(m_feedbackText) / 2 + gap);
+    m_advice->setDirection(isStacked ? QBoxLayout::TopToBottom : QBoxLayout::LeftToRight);
+    m_advice->setSpacing(isStacked ? 0 : gap);
+    const QRect feedback = fontMetrics().boundingRect(0, 0, isStacked ? room : beside, 0, Qt::TextWordWrap, m_feedbackText);
+    const int asides = link.height() + (m_feedbackText.isEmpty() ? 0 : feedback.height());
+    return isStacked ? button.height() + asides : std::max(button.height(), asides);
 }
 
 void HeadlineBar::setCompact(bool compact)
@@ -220,9 +271,9 @@ void HeadlineBar::placeChoices()
     const qsizetype count = m_question ? choicesOf(*m_question).size() : 0;
     if (const bool below = m_isInColumn || count > (m_isCompact ? 0 : 3); std::exchange(m_hasChoicesBelow, below) != below) {
         QList<QWidget *> parts(m_choices.begin(), m_choices.end());
-        for (QWidget *part : parts << m_feedback << m_next) {
+        for (QWidget *part : parts << m_adviceRow) {
             (below ? m_choicesBeside : m_choicesBelow)->removeWidget(part);
-            (below ? m_choicesBelow : m_choicesBeside)->addWidget(part, part == m_feedback ? 1 : 0);
+            (below ? m_choicesBelow : m_choicesBeside)->addWidget(part, part == m_adviceRow ? 1 : 0);
         }
         fitToWindow();
     }
@@ -291,11 +342,13 @@ void HeadlineBar::update()
 {
     const bool asks = m_question.has_value();
     const bool offersNext = !asks && !m_next->text().isEmpty();
+    const bool offersLink = !asks && !m_link->text().isEmpty();
     // Otherwise the focus would move from a button that is hidden to the following one, and Space would press it.
-    if (!(focusWidget() == m_next ? offersNext : asks))
+    if (!(focusWidget() == m_next ? offersNext : focusWidget() == m_link ? offersLink : asks))
         returnFocus();
     placeChoices();
     m_next->setVisible(offersNext);
+    m_link->setVisible(offersLink);
     m_class->setText(tr("Count hands"));
     m_class->setToolTip(tr("Poll the class: click an answer once for each raised hand"));
     showVotes();
@@ -305,7 +358,11 @@ void HeadlineBar::update()
     m_detail->setText(asks ? QString(detail + u' ' + m_questionNote).trimmed() : detail);
     m_feedback->setText(asks ? QString() : m_feedbackText);
     m_detail->setVisible(m_isInColumn || !detail.isEmpty());
-    m_feedback->setVisible(!asks && (m_isInColumn || !m_feedbackText.isEmpty()));
+    m_feedback->setVisible(!asks && !m_feedbackText.isEmpty());
+    m_adviceRow->setVisible(!asks && (m_isInColumn || offersNext || !m_feedbackText.isEmpty()));
+    for (QLabel *label : {m_sign, static_cast<QLabel *>(m_text), static_cast<QLabel *>(m_detail)})
+        label->setToolTip(
+            asks || m_headline.limits.isEmpty() ? QString() : Qt::convertFromPlainText(m_headline.limits, Qt::WhiteSpaceNormal));
     showVerdict();
     if (m_isCompact)
         fitToWindow();
@@ -360,9 +417,10 @@ void HeadlineBar::fitFont()
 {
     const int pixels = fontInfo().pixelSize();
     setFontPixels(*m_sign, m_isInColumn ? pixels * 2 : std::max(10, rowHeight() * 2 / 5));
-    const int feedbackStretch = m_next->isHidden() ? 2 : 4; // It shares its room with that button.
+    const int feedbackStretch = m_next->isHidden() || m_feedback->isHidden() ? 2 : 4; // They share their room.
     static_cast<QBoxLayout *>(layout()->itemAt(0)->layout())
-        ->setStretch(1, m_isInColumn || m_feedback->isHidden() ? 0 : feedbackStretch);
+        ->setStretch(1, m_isInColumn || m_adviceRow->isHidden() ? 0 : feedbackStretch);
+    m_adviceRow->setMinimumWidth(m_isInColumn || m_next->isHidden() ? 0 : m_next->sizeHint().width());
     if (m_isInColumn) {
         setChoicePixels(pixels);
         fitColumn();
@@ -375,6 +433,7 @@ void HeadlineBar::fitFont()
 
 void HeadlineBar::fitRow()
 {
+    m_advice->setDirection(QBoxLayout::LeftToRight);
     const int row = rowHeight();
     const int least = std::min(fontInfo().pixelSize(), std::max(8, row * 4 / 25)); // Smaller only with very large text.
     const int forAudience = std::min(row / 3, audiencePixels(*window()));

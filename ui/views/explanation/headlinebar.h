@@ -5,6 +5,7 @@
 #include <QPointer>
 #include <QWidget>
 
+class QBoxLayout;
 class QCheckBox;
 class QHBoxLayout;
 class QLabel;
@@ -15,6 +16,7 @@ namespace retrylab {
 
 class AnswerButton;
 class FittedLabel;
+class LinkButton;
 
 /// The large sentence at the top of the page that describes the current moment. After a crash it can ask a question instead, and
 /// take one person's answer or the votes of a class.
@@ -24,7 +26,8 @@ class HeadlineBar : public QWidget
 public:
     explicit HeadlineBar(QWidget *parent = nullptr);
 
-    /// `feedback` compares a prediction with the result. It has its own place, and no verdict's colour.
+    /// `feedback` compares a prediction with the result, or is a remark about the page. It has its own place, and no verdict's
+    /// colour.
     void showHeadline(const Headline &headline, const QString &feedback = {});
     const Headline &headline() const { return m_headline; }
     /// Both lines as they are shown.
@@ -36,6 +39,8 @@ public:
     void submit();
     /// Shows the button that suggests what to do next. An empty text hides it.
     void setNextStep(const QString &text, const QString &toolTip);
+    /// Shows a link beside that button. An empty text hides it.
+    void setLink(const QString &text);
     /// Takes a share of the window's height that can be read from the back of a room.
     void fitToWindow();
     /// In a narrow column, the choices, the feedback and the next step share a row below the text.
@@ -55,6 +60,7 @@ Q_SIGNALS:
     /// The user has answered. Prediction::isMade() is false if the question was skipped.
     void answered(const retrylab::Prediction &prediction);
     void nextStepWanted();
+    void linkActivated();
 
 protected:
     void changeEvent(QEvent *event) override;
@@ -73,6 +79,7 @@ private:
     /// The height of the text, without a row of choices.
     int rowHeight() const;
     void fitColumn();
+    int fitAdvice(int room);
     void fitRow();
     void fitCompactQuestion();
     void setChoicePixels(int pixels);
@@ -83,13 +90,16 @@ private:
     std::array<AnswerButton *, maxChoices> m_choices;
     QCheckBox *m_class;
     QPushButton *m_continue, *m_next;
+    LinkButton *m_link;
     QVBoxLayout *m_words, *m_pollControls;
+    QWidget *m_adviceRow; ///< The next step, the feedback and the link.
+    QBoxLayout *m_advice;
     QHBoxLayout *m_choicesBeside, *m_choicesBelow;
     bool m_hasChoicesBelow = false;
     bool m_isCompact = false, m_isInColumn = false, m_isSpacious = false, m_showsControls = true;
     bool m_maySkip = true, m_reservesRoom = true;
     Headline m_headline;
-    QString m_feedbackText, m_questionNote;
+    QString m_feedbackText, m_questionNote, m_nextText;
     std::optional<CrashQuestion> m_question;
     std::array<int, maxChoices> m_hands{};
     QPointer<QWidget> m_focusBeforeQuestion;

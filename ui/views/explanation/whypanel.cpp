@@ -21,8 +21,7 @@ namespace {
 constexpr int kFooterGap = 9; ///< In pixels, with the line in its middle.
 }
 
-WhyPanel::WhyPanel(QWidget *parent)
-    : QWidget(parent), m_title(new QLabel), m_badge(new QLabel), m_text(new QTextBrowser), m_lessonLink(new QLabel)
+WhyPanel::WhyPanel(QWidget *parent) : QWidget(parent), m_title(new QLabel), m_badge(new QLabel), m_text(new QTextBrowser)
 {
     QFont bold = m_title->font();
     bold.setBold(true);
@@ -46,15 +45,10 @@ WhyPanel::WhyPanel(QWidget *parent)
     m_text->setUndoRedoEnabled(false);
     m_text->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     m_text->document()->setDocumentMargin(2);
-    m_lessonLink->setObjectName(QStringLiteral("whyLesson"));
-    m_lessonLink->setTextFormat(Qt::RichText);
-    m_lessonLink->setTextInteractionFlags(Qt::LinksAccessibleByMouse | Qt::LinksAccessibleByKeyboard);
-    connect(m_lessonLink, &QLabel::linkActivated, this, [this] { Q_EMIT lessonWanted(QString(m_why.lesson)); });
 
     auto *head = new QHBoxLayout;
     head->addWidget(m_title, 1);
     head->addWidget(m_badge, 0, Qt::AlignTop);
-    head->addWidget(m_lessonLink, 0, Qt::AlignTop);
     auto *layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 4, 0, 0);
     layout->setSpacing(4);
@@ -66,12 +60,6 @@ WhyPanel::WhyPanel(QWidget *parent)
 void WhyPanel::show(const Why &why)
 {
     m_why = why;
-    update();
-}
-
-void WhyPanel::setOffersLesson(bool offers)
-{
-    m_offersLesson = offers;
     update();
 }
 
@@ -90,19 +78,17 @@ void WhyPanel::makeFooter()
     m_text->setMinimumHeight(1);
     m_text->document()->setDocumentMargin(0);
     m_text->installEventFilter(this);
-    m_lessonLink->installEventFilter(this);
 }
 
 int WhyPanel::heightForWidth(int width) const
 {
     const QMargins margins = layout()->contentsMargins();
     const int room = width - margins.left() - margins.right();
-    const int link = m_lessonLink->isHidden() ? 0 : m_lessonLink->sizeHint().width();
     const std::unique_ptr<QTextDocument> text(m_text->document()->clone());
     text->setDefaultFont(m_text->font());
     text->setDocumentMargin(m_text->document()->documentMargin());
     text->setTextWidth(room);
-    return margins.top() + kFooterGap + m_title->heightForWidth(room - link) + int(std::ceil(text->size().height())) + 2;
+    return margins.top() + kFooterGap + m_title->heightForWidth(room) + int(std::ceil(text->size().height())) + 2;
 }
 
 bool WhyPanel::eventFilter(QObject *watched, QEvent *event)
@@ -128,12 +114,6 @@ void WhyPanel::update()
     const QString text = m_why.paragraphs.join(u'\n');
     m_text->setWhatsThis(tr("Explains the outcome of the selected request, and its cause if one is known."));
     write();
-    const QString link = tr("Open the lesson");
-    m_lessonLink->clear(); // The label keeps the link colour of the last theme while its text is unchanged.
-    m_lessonLink->setText(QStringLiteral("<a href=\"lesson\">%1</a>").arg(link.toHtmlEscaped()));
-    m_lessonLink->setAccessibleName(link);
-    m_lessonLink->setWhatsThis(link);
-    m_lessonLink->setVisible(m_offersLesson && !m_why.lesson.isEmpty());
     m_badge->setVisible(m_why.verdict.has_value());
     const QString verdict = m_why.verdict ? verdictWord(*m_why.verdict) + u'.' : QString();
     QStringList all{tr("Why") + u':', m_why.title, verdict, text, m_why.note};

@@ -12,7 +12,7 @@ class QTextBrowser;
 
 namespace retrylab {
 
-/// Shows an explanation with its verdict, and optionally a link to its lesson.
+/// Shows an explanation with its verdict.
 class WhyPanel : public QWidget
 {
     Q_OBJECT
@@ -21,8 +21,6 @@ public:
 
     using QWidget::show;
     void show(const Why &why);
-    /// Whether an explanation that has a lesson links to it. Off by default.
-    void setOffersLesson(bool offers);
     /// Makes it plain text under a line, for a parent that scrolls it and gives it its heightForWidth().
     void makeFooter();
     int heightForWidth(int width) const override;
@@ -30,8 +28,6 @@ public:
     bool hasHeightForWidth() const override { return false; }
 
 Q_SIGNALS:
-    /// The user has followed the link to this built-in lesson.
-    void lessonWanted(const QString &id);
     /// The keyboard focus has moved into it.
     void focusEntered();
 
@@ -46,10 +42,9 @@ private:
     QLabel *m_title;
     QLabel *m_badge;
     QTextBrowser *m_text; ///< It has a text cursor, so that a screen reader can read it line by line.
-    QLabel *m_lessonLink;
     std::tuple<QStringList, QString, QColor> m_written; ///< The paragraphs, the note and its colour.
     Why m_why;
-    bool m_offersLesson = false, m_isFooter = false;
+    bool m_isFooter = false;
 };
 
 } // namespace retrylab

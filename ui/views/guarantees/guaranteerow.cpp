@@ -40,6 +40,7 @@ GuaranteeRow::GuaranteeRow(const QString &workerProgram, QWidget *parent)
     }
     lines->addWidget(m_note, 1);
     connect(&m_source, &GuaranteeSource::changed, this, &GuaranteeRow::refresh);
+    connect(&m_source, &GuaranteeSource::changed, this, &GuaranteeRow::changed);
     setStacked(true);
 }
 
@@ -82,32 +83,11 @@ void GuaranteeRow::refresh()
         m_chips[int(fault)]->setGuarantee(table.rows.constFirst().under(fault), table.settings, m_caveat);
     setAccessibleName(tr("Guarantees of the design “%1”").arg(table.rows.constFirst().design.title()));
     m_title->setToolTip(guaranteeLegend(table));
-    m_note->setText(noteText());
+    m_note->setText(m_caveat);
     m_note->setToolTip(m_note->text());
     QPalette ink;
-    ink.setColor(QPalette::PlaceholderText, m_caveat.isEmpty() ? colorsOf(palette()).dim : colorsOf(palette()).warn);
+    ink.setColor(QPalette::PlaceholderText, colorsOf(palette()).warn);
     m_note->setPalette(ink);
-}
-
-/// Names each cure once, with the faults that it cures.
-QString GuaranteeRow::noteText() const
-{
-    if (!m_caveat.isEmpty())
-        return m_caveat;
-    const GuaranteeTable &table = m_source.table();
-    QList<std::pair<QString, QStringList>> cures;
-    for (const FaultClass fault : kFaultClasses) {
-        const QString cure = cureText(table.rows.constFirst().under(fault), table.settings);
-        if (cure.isEmpty())
-            continue;
-        if (cures.isEmpty() || cures.constLast().first != cure)
-            cures.append({cure, {}});
-        cures.last().second << faultClassTitle(fault);
-    }
-    QStringList parts;
-    for (const auto &[cure, faults] : std::as_const(cures))
-        parts << faults.join(u", ") + u": "_s + cure;
-    return parts.join(u" · ");
 }
 
 void GuaranteeRow::showEvent(QShowEvent *)

@@ -18,13 +18,16 @@ public:
     explicit GuaranteeRow(const QString &workerProgram, QWidget *parent = nullptr);
 
     void setDesign(const Design &design, const GuaranteeSettings &settings);
-    /// What the results do not cover. It takes the place of the cures.
+    /// What the results do not cover.
     void setCaveat(const QString &caveat);
     /// In a narrow column, the guarantees take two lines below their title.
     void setStacked(bool stacked);
+    const GuaranteeTable &table() const { return m_source.table(); }
     bool isSearching() const { return m_source.isSearching(); }
 
 Q_SIGNALS:
+    /// table() or isSearching() may have changed.
+    void changed();
     void counterexampleChosen(const retrylab::Experiment &experiment);
 
 protected:
@@ -35,7 +38,6 @@ protected:
 private:
     void activate(const GuaranteeChip &chip);
     void refresh();
-    QString noteText() const;
 
     GuaranteeSource m_source;
     QLabel *m_title;

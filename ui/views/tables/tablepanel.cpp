@@ -87,7 +87,7 @@ TablePanel::TablePanel(RowsModel::Table table, QWidget *parent)
     m_columns = new ColumnFitter(*m_view);
     if (isJobs() || isRequests()) {
         m_columns->setKeyColumn(isJobs() ? kKeyColumn : kRidColumn);
-        setShowsWorker(true);
+        m_columns->setLastColumnWanted(isJobs()); // Beside the four columns of a record, it would come and go with the room.
     }
     m_view->verticalHeader()->hide();
     m_view->verticalHeader()->setSectionResizeMode(QHeaderView::Fixed);
@@ -279,11 +279,6 @@ void TablePanel::noteLookedAt()
         add(range.top(), range.bottom());
     if (std::exchange(m_lookedAt, keys) != keys)
         Q_EMIT lookedAtChanged();
-}
-
-void TablePanel::setShowsWorker(bool shows)
-{
-    m_columns->setLastColumnWanted(shows);
 }
 
 void TablePanel::setHighlight(std::function<bool(const ShownTable::Row &)> isRelated)

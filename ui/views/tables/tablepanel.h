@@ -34,8 +34,6 @@ public:
     int expectedRowCount() const { return m_expectedRowCount; }
     /// Leaves out columns of the requests table.
     void setOmitted(bool omitsScope, bool omitsPayload);
-    /// Where there is little room: without the column that tells which worker inserted a row.
-    void setShowsWorker(bool shows);
     /// An empty table that the design never writes shrinks to its title.
     void setUnused(bool unused);
     bool isCollapsed() const { return m_isUnused && rowCount() == 0 && !m_damaged; }

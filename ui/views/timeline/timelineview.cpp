@@ -156,8 +156,6 @@ void TimelineView::setExplanation(const std::optional<Why> &why)
     if (why && !m_explanation) {
         m_explanation = new WhyPanel(this);
         m_explanation->makeFooter();
-        m_explanation->setOffersLesson(true);
-        connect(m_explanation, &WhyPanel::lessonWanted, this, &TimelineView::lessonWanted);
         connect(m_explanation, &WhyPanel::focusEntered, m_trace, &TraceView::revealFooter);
     }
     if (why)

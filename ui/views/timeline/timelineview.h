@@ -84,8 +84,6 @@ Q_SIGNALS:
     /// -1 clears the selection.
     void requestPicked(int request);
     void killRequested(int worker);
-    /// The user has followed the explanation's link to this built-in lesson.
-    void lessonWanted(const QString &id);
 
 protected:
     bool event(QEvent *event) override;

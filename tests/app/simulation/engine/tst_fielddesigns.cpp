@@ -1,5 +1,5 @@
 #include "model/design/builtin.h"
-#include "narration/why.h"
+#include "narration/reason.h"
 #include "simulation/search/attack.h"
 #include "storage/labfile/labfile.h"
 #include "support/labtest.h"
@@ -120,7 +120,7 @@ private Q_SLOTS:
         QCOMPARE(end.jobs().size(), 1);
         QCOMPARE(end.jobs().constFirst().row.payload, left);
         QVERIFY(!end.interfered());
-        QCOMPARE(explain(end).title == u"An older write arrived late", end.verdict() == Verdict::Lost);
+        QCOMPARE(reasonOf(end).causes.value(0).kind == CauseKind::Overwritten, end.verdict() == Verdict::Lost);
     }
 
     /// A cache that is restarted has lost its numbers, and so it has when somebody deletes them.
@@ -189,10 +189,7 @@ private Q_SLOTS:
         LabTest::settle(run);
         QTEST(run.timeline().latest().clients().constFirst().reply->kind, "reply");
         QCOMPARE(run.timeline().latest().counts().jobs, 1);
-        QCOMPARE(explain(run.timeline().latest())
-                     .paragraphs.join(u' ')
-                     .contains("HTTP status " + httpStatus(ReplyKind::PayloadConflict)),
-                 !any);
+        QCOMPARE(reasonOf(run.timeline().latest()).kind == RunReason::Kind::PayloadConflict, !any);
     }
 
     void statusCodes()

@@ -1,3 +1,4 @@
+#include "narration/reason.h"
 #include "narration/why.h"
 #include "support/i18n/duration.h"
 #include "support/labtest.h"
@@ -268,8 +269,7 @@ private Q_SLOTS:
                 ++told;
             }
             QCOMPARE(told, 7);
-            const Why why = explain(moment);
-            QVERIFY2(why.title.contains(QStringLiteral("stuck in progress")), qPrintable(why.title));
+            QCOMPARE(reasonOf(moment).causes.value(0).kind, CauseKind::KeyStuck);
             const QString text = describedEvents(timeline);
             for (const char *words : {"reserve key", "IN_PROGRESS"})
                 QVERIFY2(text.contains(QString::fromUtf8(words)), qPrintable(text));

@@ -1,5 +1,5 @@
 #include "narration/headline.h"
-#include "narration/why.h"
+#include "narration/reason.h"
 #include "support/labtest.h"
 #include "support/terminal.h"
 
@@ -17,9 +17,9 @@ QString endOfStory(const Timeline &run)
     return headlineOf(run.latest()).text;
 }
 
-bool explains(const Timeline &run, const QString &title)
+bool explains(const Timeline &run, CauseKind cause)
 {
-    return explain(run.latest()).title == title;
+    return reasonOf(run.latest()).causes.value(0).kind == cause;
 }
 
 Design ofItems(const QList<Step> &steps)
@@ -40,14 +40,14 @@ private Q_SLOTS:
         QTest::addColumn<bool>("asJson");
         QTest::addColumn<ReplyKind>("reply");
         QTest::addColumn<int>("jobs");
-        QTest::addColumn<QString>("why");
-        QTest::newRow("unchanged") << RetryAs::Same << false << ReplyKind::Replay << 1 << "No effect was duplicated or lost";
-        QTest::newRow("a new number") << RetryAs::NewNumber << false << ReplyKind::New << 2 << "A retry with a new request ID";
-        QTest::newRow("in capitals") << RetryAs::UpperCase << false << ReplyKind::New << 2 << "A retry with a new request ID";
+        QTest::addColumn<RunReason::Kind>("why");
+        QTest::newRow("unchanged") << RetryAs::Same << false << ReplyKind::Replay << 1 << RunReason::Kind::Prevented;
+        QTest::newRow("a new number") << RetryAs::NewNumber << false << ReplyKind::New << 2 << RunReason::Kind::Causes;
+        QTest::newRow("in capitals") << RetryAs::UpperCase << false << ReplyKind::New << 2 << RunReason::Kind::Causes;
         QTest::newRow("fields moved, text") << RetryAs::OtherOrder << false << ReplyKind::PayloadConflict << 1
-                                            << "A retry was rejected";
+                                            << RunReason::Kind::RetryRejected;
         QTest::newRow("fields moved, JSON") << RetryAs::OtherOrder << true << ReplyKind::Replay << 1
-                                            << "No effect was duplicated or lost";
+                                            << RunReason::Kind::Prevented;
     }
     /// The job was done and the reply lost: what comes of asking again depends on how the client writes it.
     void retriesAreWrittenAnew()
@@ -56,7 +56,7 @@ private Q_SLOTS:
         QFETCH(bool, asJson);
         QFETCH(ReplyKind, reply);
         QFETCH(int, jobs);
-        QFETCH(QString, why);
+        QFETCH(RunReason::Kind, why);
         LabTest lab;
         Experiment experiment = LabTest::experiment(u"one-commit", QStringLiteral("after-commit"));
         experiment.design.payloadAsJson = asJson;
@@ -66,7 +66,8 @@ private Q_SLOTS:
         QCOMPARE(run.latest().clients()[0].reply->kind, reply);
         QCOMPARE(run.latest().verdict(), jobs == 1 ? Verdict::Once : Verdict::Duplicate);
         QCOMPARE(run.latest().counts(), (Counts{jobs, jobs}));
-        QVERIFY(explains(run, why));
+        QCOMPARE(reasonOf(run.latest()).kind, why);
+        QCOMPARE(explains(run, CauseKind::NewRequestId), jobs > 1);
     }
 
     void numbersAreNew()
@@ -196,7 +197,7 @@ private Q_SLOTS:
         const Timeline run = lab.run(experiment);
         QCOMPARE(run.latest().verdict(), Verdict::Lost);
         QCOMPARE(endOfStory(run), QStringLiteral("1 request: 1 of 2 items lost."));
-        QVERIFY(explains(run, "A crash between the record and its effect"));
+        QVERIFY(explains(run, CauseKind::CrashAfterRecord));
         experiment.policy.tries = 1;
         const Timeline half = lab.run(experiment);
         QCOMPARE(half.latest().verdict(), Verdict::Half);
@@ -236,7 +237,7 @@ private Q_SLOTS:
             const Timeline run = lab.run(experiment);
             QCOMPARE(run.latest().mails().size(), recognises ? 1 : 2);
             QCOMPARE(run.latest().verdict(), recognises ? Verdict::Once : Verdict::Duplicate);
-            QCOMPARE(explains(run, "A race condition"), !recognises);
+            QCOMPARE(explains(run, CauseKind::Race), !recognises);
         }
     }
 
@@ -251,7 +252,7 @@ private Q_SLOTS:
         QCOMPARE(run.latest().verdict(), Verdict::Lost);
         QCOMPARE(run.latest().chargeCount(), 0);
         QCOMPARE(endOfStory(run), QStringLiteral("1 request, 0 charges: lost."));
-        QVERIFY(explains(run, "An error between the record and its effect"));
+        QVERIFY(explains(run, CauseKind::FailureAfterRecord));
     }
 
     void inTheTerminal_data()

@@ -366,7 +366,7 @@ private Q_SLOTS:
         const Moment &bad = badRun.latest(), &good = goodRun.latest();
         QVERIFY(describedEvents(badRun).contains(QStringLiteral("1 job, 0 records")));
         QVERIFY(describedEvents(goodRun).contains(QStringLiteral("rolled back")));
-        QVERIFY(explain(good).title != explain(bad).title);
+        QVERIFY(explain(good).paragraphs != explain(bad).paragraphs);
         QVERIFY(explain(good).paragraphs.constFirst().contains("rolled the job back"));
     }
 

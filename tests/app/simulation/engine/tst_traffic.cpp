@@ -254,7 +254,7 @@ private Q_SLOTS:
         QCOMPARE(headlineOfTraffic(end).text, "Requests: 20. None duplicated or lost.");
         QVERIFY(headlineOfTraffic(end).detail.startsWith(
             QString("Clients gave up on %1 of 20 requests").arg(countKind(run, EventKind::ClientGaveUp))));
-        QCOMPARE(explain(end).title, "No result for the client");
+        QCOMPARE(reasonOf(end).kind, RunReason::Kind::GaveUp);
         const CrashQuestion question{.request = {}, .topic = CrashQuestion::Topic::Outcome};
         QCOMPARE(resultText(question, end), "once, but some gave up");
         QCOMPARE(choicesOf(question).value(correctChoice(question, end)), "once");
@@ -310,7 +310,7 @@ private Q_SLOTS:
         const Moment end = endOf(record(lab, experiment));
         QVERIFY(scoreOf(end).once >= 8 && end.verdict() == Verdict::Nothing && !cutOutcomesOf(end).isEmpty());
         for (const CutOutcome &outcome : cutOutcomesOf(end))
-            QCOMPARE(cutOutcomeLabel(outcome, false), "at least one request not done");
+            QVERIFY(cutOutcomeLabel(outcome).startsWith("at least one request not done ("));
     }
 
     void rolledBackRowsDoNotPileUp()
@@ -342,7 +342,7 @@ private Q_SLOTS:
         QVERIFY(!end.error());
         QCOMPARE(scoreText(run), "12,11,1,0,0");
         QCOMPARE(headlineOfTraffic(end).detail, "Cause: a deleted or expired record.");
-        QCOMPARE(explain(end).title, "The record was deleted");
+        QCOMPARE(reasonOf(end).causes.value(0).kind, CauseKind::RecordDeleted);
         QVERIFY(trafficCaptions({summarizeTraffic(end)}).constFirst().settings.contains("records deleted"));
     }
 

@@ -94,7 +94,7 @@ private Q_SLOTS:
         QCOMPARE(now().verdict(), Verdict::Duplicate);
         QCOMPARE(countsByShell(file()), "2,2");
         settle();
-        QTRY_COMPARE(nextStep(), "Try traffic with my settings"); // It would not run this design.
+        QCOMPARE(nextStep(), ""); // No fix is known for a design of the user's.
 
         showDesigns();
         QCOMPARE(name(), "My design");

@@ -32,7 +32,7 @@ private Q_SLOTS:
     void selectingARowMovesTheSlider()
     {
         run();
-        const QString explanation = label("why"), headline = label("headlineText");
+        const QString explanation = headlineDetail(), headline = label("headlineText");
         const PlaybackModel &playback = m_window->view().playback();
         showLabTab(TraceColumn::Trace);
         trace().clickRow(trace().rowWith("killed"));
@@ -41,11 +41,12 @@ private Q_SLOTS:
 
         trace().clickRow(trace().rowWith("worker 2: SELECT"));
         QCOMPARE(playback.lastEvent()->facts->found, false);
-        QCOMPARE(label("why"), explanation);
+        QCOMPARE(headlineDetail(), explanation);
         QCOMPARE(label("headlineText"), headline);
-        QCOMPARE(nextStep(), "Back to the result");
-        click<QPushButton>("nextStep");
-        QCOMPARE(nextStep(), "Try the fix");
+        QCOMPARE(feedback(), "Viewing an earlier point in the run.");
+        click<QPushButton>("backToResult");
+        QVERIFY(playback.isAtEnd() && feedback().isEmpty());
+        QCOMPARE(nextStep(), "Fix: effect and record in one COMMIT");
     }
 
     void repeatedAttemptsAreCounted()
@@ -72,9 +73,9 @@ private Q_SLOTS:
         find<QSlider>("rewind")->setValue(8);
         click<QPushButton>("resume");
         QTRY_VERIFY(!now().hasEnded() && now().eventCount() >= 8);
-        QTRY_VERIFY2(headlineDetail().startsWith("Paused."), qPrintable(headlineDetail()));
+        QTRY_VERIFY2(feedback().startsWith("Paused."), qPrintable(feedback()));
         run();
-        QVERIFY(!headlineDetail().contains("Paused"));
+        QVERIFY(!feedback().contains("Paused"));
     }
 
     void aRaceIsSearchedAndSoIsItsFix()
@@ -84,7 +85,7 @@ private Q_SLOTS:
         QVERIFY(playFailureUnder(FaultClass::Race));
         settle();
         QCOMPARE(now().verdict(), Verdict::Duplicate);
-        QTRY_COMPARE(nextStep(), "Try the fix");
+        QTRY_COMPARE(nextStep(), "Fix: effect and record in one COMMIT");
         click<QPushButton>("nextStep");
         settle();
         QCOMPARE(now().experiment().design.id, "one-commit");
@@ -92,23 +93,26 @@ private Q_SLOTS:
         QVERIFY(!playFailureUnder(FaultClass::Race));
     }
 
-    void outcomesOfAnEarlierMomentSaySo()
+    void outcomesAreListedOnlyIfThereAreSeveralAndNothingHasFollowed()
     {
+        const auto *outcomes = m_window->view().findChild<QListWidget *>("cutOutcomes");
         chooseDesign(u"one-commit");
         chooseFailure(Fault::Kind::PowerCut);
         run();
-        const auto *outcomes = m_window->view().findChild<QListWidget *>("cutOutcomes");
-        const QColor green = outcomes->item(0)->foreground().color();
+        QVERIFY(now().cut() && !outcomes->isVisible());
+        clickGap(6);
+        run();
+        QVERIFY(outcomes->isVisible() && outcomes->count() == 2);
+        QTRY_COMPARE(outcomes->visualItemRect(outcomes->item(0)).top(), outcomes->visualItemRect(outcomes->item(1)).top());
         m_window->session().onRun([](Run &live) { live.deleteRecords(); });
-        QTRY_VERIFY(outcomes->accessibleName().startsWith("Earlier result"));
-        QVERIFY(outcomes->item(0)->foreground().color() != green);
+        QTRY_VERIFY(!outcomes->isVisible());
     }
 
     void aPowerCutHasItsFixAndItsGridHeadline()
     {
         chooseFailure(Fault::Kind::PowerCut);
         run();
-        QTRY_COMPARE(nextStep(), "Try the fix");
+        QTRY_COMPARE(nextStep(), "Fix: effect and record in one COMMIT");
         click<QToolButton>("compareLevels");
         QTRY_COMPARE(label("headlineText"), "In DELETE mode, a power cut can lose commits below EXTRA.");
     }
@@ -117,7 +121,7 @@ private Q_SLOTS:
     {
         chooseClients(u"continuous");
         trigger("showGuarantees");
-        QCOMPARE(label("outcomeCaption"), "traffic has no outcome per point");
+        QCOMPARE(label("outcomeCaption"), "");
         showLabTab(TraceColumn::Levels);
         QCOMPARE(m_window->view().subject(), PageSubject::Grid);
         QVERIFY(headlineDetail().startsWith("Tested without traffic"));

@@ -236,7 +236,7 @@ private Q_SLOTS:
         auto *kill = panel.findChild<QComboBox *>("killInside");
         Experiment inside = panel.experiment();
         inside.fault.place = FaultPlace::insideStep(4, 1);
-        panel.setFileOperations({{"inside", inside}});
+        panel.setFileOperations({{inside.fault.place}});
         panel.setExperiment(inside);
         QCOMPARE(kill->currentIndex(), 1);
         setKillGap(panel, 2);

@@ -1,8 +1,11 @@
 #include "model/experiment/clientmode.h"
+#include "pages/lab/tracecolumn.h"
 #include "ui/views/trace/tracereader.h"
 #include "ui/window/windowtest.h"
+#include "views/explanation/headlinebar.h"
 #include "views/explanation/whypanel.h"
 #include "views/tables/tablepanel.h"
+#include "window/pages.h"
 
 #include <QAccessible>
 #include <QPushButton>
@@ -10,7 +13,7 @@
 
 using namespace retrylab;
 
-/// The explanation under the trace, and what the Lab says about a run once the settings have changed.
+/// The sentence under the headline, the account of the events, and what the Lab says about a run once the settings have changed.
 class TestExplanation : public QObject, WindowTest
 {
     Q_OBJECT
@@ -32,20 +35,25 @@ private Q_SLOTS:
     void init() { prepare(); }
     void cleanup() { tidyUp(); }
 
-    void standsUnderTheTraceAndFollowsTheFix()
+    void aResultIsSaidOnceAndLinksToItsLesson()
     {
         openWindow({1366, 768});
         runInLab(duplicate());
         const TraceReader trace = reader();
-        QVERIFY(isWhollyInView() && trace.isInView(0));
-        QVERIFY(panel()->mapTo(&trace.view(), QPoint()).y() >= trace.view().rowRect(trace.view().itemCount() - 1).bottom() - 1);
-        QVERIFY(label("why").startsWith("Attempt 1 committed job 1."));
+        const HeadlineBar &bar = find<TraceColumn>()->headline();
+        QVERIFY(!panel() && headlineDetail().count(u'.') == 1);
+        QVERIFY(bar.accessibleDescription().startsWith("Attempt 1 committed job 1."));
         click<QPushButton>("nextStep");
+        QTRY_COMPARE(now().experiment().design.id, "one-commit");
         settle();
-        QVERIFY2(label("why").startsWith("Attempt 1 crashed inside a transaction, so SQLite rolled the job back."),
-                 qPrintable(label("why")));
+        QCOMPARE(headlineDetail(), "The crash rolled back the uncommitted job, so another attempt made the only one.");
+        QVERIFY(bar.findChild<QLabel *>("headlineText")->toolTip().contains("tests only"));
         const TraceRow kill = trace.rows().value(trace.rowWith("killed"));
         QVERIFY(kill.isSafeguard && kill.proof == "so its job is undone" && kill.change == "rolled back");
+        auto *link = bar.findChild<QAbstractButton *>("lessonLink");
+        QCOMPARE(link->text(), "Lesson: Where did it crash?");
+        QTest::mouseClick(link, Qt::LeftButton);
+        QTRY_VERIFY(find<Pages>()->current()->inherits("retrylab::LessonsView"));
     }
 
     void scrollsWithTheTrace()
@@ -54,7 +62,11 @@ private Q_SLOTS:
         Experiment race = LabTest::experiment(u"effect-first");
         setClients(race, 5, ClientMode::SameRequest);
         runInLab(race);
+        m_window->view().setPresenting(true);
+        find<QAction>("showExplanation")->trigger();
+        QCoreApplication::sendPostedEvents();
         TraceView &view = reader().view();
+        view.verticalScrollBar()->setValue(0);
         QVERIFY(!isWhollyInView() && view.hiddenRowsText().contains("explanation below"));
         QTest::mouseClick(view.viewport(), Qt::LeftButton, {}, QPoint(view.width() / 2, view.viewport()->height() - 5));
         QVERIFY(isWhollyInView() && !view.hiddenRowsText().contains("below"));
@@ -80,7 +92,6 @@ private Q_SLOTS:
             QCOMPARE(rect, QRect(trace.view().viewport()->mapToGlobal(trace.view().rowRect(row).toRect().topLeft()),
                                  trace.view().rowRect(row).toRect().size()));
         }
-        QVERIFY(isWhollyInView());
     }
 
     void thePresentersKeyShowsIt()
@@ -98,7 +109,7 @@ private Q_SLOTS:
             QCOMPARE(key->shortcut(), QKeySequence(Qt::Key_Y));
             key->trigger();
             QTRY_VERIFY(isWhollyInView() && reader().view().isVisible());
-            QCOMPARE(label("whyTitle"), "A crash between an effect and its record");
+            QVERIFY2(label("why").contains("It crashed before its work was recorded."), qPrintable(label("why")));
             key->trigger();
             QVERIFY(!isWhollyInView());
             QCOMPARE(reader().view().isVisible(), !experiment.isTraffic());
@@ -120,7 +131,7 @@ private Q_SLOTS:
             QVERIFY2(title.contains("effect first, record later") && title.contains("before INSERT requests") &&
                          !title.contains("twice"),
                      qPrintable(title));
-            QVERIFY(label("why").isEmpty() && reader().text() == rows);
+            QVERIFY(nextStep().isEmpty() && reader().text() == rows);
             const FigureContent figure = m_window->view().figureContent();
             QVERIFY(figure.title.startsWith("Effect first") && figure.run->experiment.design == duplicate().design &&
                     figure.fates.isEmpty());

@@ -178,7 +178,7 @@ private Q_SLOTS:
         large.setPixelSize(22);
         bar.setFont(large);
         bar.showHeadline({.text = "2 of 3 requests: job lost.", .detail = {}}, "You predicted corrupt; the result is lost.");
-        bar.setNextStep("Run again with EXTRA", {});
+        bar.setNextStep("Fix: synchronous = EXTRA", {});
         bar.show();
         QVERIFY(QTest::qWaitForWindowExposed(&bar));
         const auto *line = bar.findChild<FittedLabel *>("headlineFeedback");
@@ -233,7 +233,7 @@ private Q_SLOTS:
         settle();
         QVERIFY(label("headlineDetail").startsWith("Cause: a race condition."));
         QCOMPARE(killPointOutcomes().join(QString()), QString());
-        QCOMPARE(nextStep(), "Try the fix");
+        QTRY_COMPARE(nextStep(), "Fix: effect and record in one COMMIT");
     }
 
     /// What was said of all kill points is no longer said of other settings.

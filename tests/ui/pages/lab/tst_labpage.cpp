@@ -191,7 +191,7 @@ private Q_SLOTS:
         QVERIFY(find<QTableView>("jobs")->isVisible());
     }
 
-    void anInconclusiveKillPointIsExplained()
+    void oneCaptionSaysThatAHarmNeedsNoKill()
     {
         m_showsGuarantees = true;
         openWindow({1366, 768});
@@ -200,10 +200,9 @@ private Q_SLOTS:
         for (const ServiceFate service : {ServiceFate::Down, ServiceFate::Up}) {
             experiment.service = service;
             runInLab(experiment);
-            const bool isInconclusive = service == ServiceFate::Down;
-            QCOMPARE(settledOutcomes().value(5), isInconclusive ? "inconclusive" : "lost");
-            QCOMPARE(killPoints().itemText(5).contains("same harm happens without this crash"), isInconclusive);
-            QTRY_COMPARE(label("headlineDetail").contains("same harm happens without this crash"), isInconclusive);
+            QCOMPARE(settledOutcomes().value(5), "lost");
+            QCOMPARE(label("outcomeCaption"),
+                     service == ServiceFate::Down ? "the harm also happens without a crash" : "outcome of a run");
         }
     }
 
@@ -320,8 +319,8 @@ private Q_SLOTS:
     void theFirstScreenLeadsToTheCourse()
     {
         openWindow({1366, 768});
-        QCOMPARE(nextStep(), "Start the course");
-        click<QAbstractButton>("nextStep");
+        QCOMPARE(find<QAbstractButton>("lessonLink")->text(), "Start the course");
+        click<QAbstractButton>("lessonLink");
         QVERIFY(find<Pages>()->current()->inherits("retrylab::LessonsView"));
     }
 

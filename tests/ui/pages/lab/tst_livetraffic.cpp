@@ -283,7 +283,7 @@ private Q_SLOTS:
         QTRY_VERIFY(nextStep().contains("FULL"));
         QTest::mouseClick(m_window->view().findChild<QAbstractButton *>("nextStep"), Qt::LeftButton);
         QTRY_COMPARE(now().experiment().file.synchronous, Synchronous::Full);
-        QCOMPARE(m_window->view().settings().origin(), "Run again with FULL");
+        QCOMPARE(m_window->view().settings().origin(), "Fix: synchronous = FULL");
         settle();
         QVERIFY(score().hasLostPower && score().lost == 0 && score().fsyncs >= 5);
         QTRY_VERIFY(sceneText().contains("Before · synchronous: NORMAL") && sceneText().contains("After · synchronous: FULL"));
@@ -394,7 +394,7 @@ private Q_SLOTS:
         chooseClients(u"continuous");
         killAnywhere();
         playUntil([](const Moment &moment) { return scoreOf(moment).lost > 0; });
-        QTRY_COMPARE(nextStep(), "Try the fix");
+        QTRY_COMPARE(nextStep(), "Fix: lease on an in-progress key");
         click<QPushButton>("nextStep");
         QTRY_COMPARE(now().experiment().design.id, "in-progress-lease");
     }
@@ -414,14 +414,14 @@ private Q_SLOTS:
     void aRetryStormIsComparedWithBackoff()
     {
         finishScenario("retry-storm");
-        QTRY_COMPARE(nextStep(), "Compare with backoff");
-        QVERIFY(label("headlineDetail").startsWith("There were 160 retries"));
+        QTRY_COMPARE(nextStep(), "Fix: exponential backoff");
+        QVERIFY(label("headlineDetail").endsWith("retries were sent: 160."));
         Recording running = m_window->view().playback().recording({});
         running.events.removeLast();
         QCOMPARE(headlineOf(endOf(running)).text, "160 retries so far, and nothing duplicated or lost.");
         click<QPushButton>("nextStep");
         QTRY_VERIFY(now().experiment().policy.backoffMs == 100 && now().hasEnded());
-        QTRY_VERIFY(label("headlineDetail").startsWith("There were 3 retries"));
+        QTRY_VERIFY(label("headlineDetail").endsWith("retries were sent: 3."));
         QTRY_VERIFY2(sceneText().contains("retries: 160") && sceneText().contains(QRegularExpression("retries: 3\\b")),
                      qPrintable(sceneText()));
     }
@@ -439,11 +439,11 @@ private Q_SLOTS:
         press("run");
         QTRY_VERIFY(now().experiment().isTraffic() && now().hasEnded());
         QVERIFY(score().kills == 0 && score().duplicate > 0);
-        QTRY_COMPARE(nextStep(), "Try the fix");
+        QTRY_COMPARE(nextStep(), "Fix: effect and record in one COMMIT");
         click<QPushButton>("nextStep");
         QTRY_VERIFY(now().experiment().design.id == u"one-commit" && now().hasEnded());
         QCOMPARE(score().duplicate, 0);
-        QTRY_COMPARE(nextStep(), "Compare with backoff");
+        QTRY_COMPARE(nextStep(), "Fix: exponential backoff");
     }
 
     void aRehearsalStaysOutOfThePresentation()

@@ -2,7 +2,6 @@
 #include "export/figure.h"
 #include "model/experiment/tellinggap.h"
 #include "model/history/safety.h"
-#include "pages/lab/knownfix.h"
 #include "pages/lab/setupcolumn.h"
 #include "pages/lab/tablecolumn.h"
 #include "ui/views/trace/tracereader.h"
@@ -343,39 +342,6 @@ private Q_SLOTS:
         }
     }
 
-    void theHeadlineLeadsThroughTheFirstRuns()
-    {
-        openWindow({1024, 768});
-        fullSpeed();
-        QCOMPARE(nextStep(), "Start the course");
-        run();
-        QCOMPARE(now().verdict(), Verdict::Duplicate);
-        find<QSlider>("rewind")->setValue(3);
-        QCOMPARE(nextStep(), "Back to the result");
-        QTest::keyClick(find<QSlider>("rewind"), Qt::Key_End);
-        takeNextStep("Try the fix");
-        QCOMPARE(now().verdict(), Verdict::Once);
-        QVERIFY(now().kill());
-        QVERIFY(playFailureUnder(FaultClass::PowerCut));
-        settle();
-        QCOMPARE(now().verdict(), Verdict::Lost);
-        QVERIFY(find<QWidget>("cutOutcomes")->isVisible());
-        takeNextStep("Run again with EXTRA");
-        QCOMPARE(now().verdict(), Verdict::Once);
-        QCOMPARE(nextStep(), "Try traffic without the fix");
-        click<QPushButton>("nextStep");
-        QTRY_COMPARE(nextStep(), "Try the fix");
-        QVERIFY(now().experiment().isTraffic());
-        QCOMPARE(m_window->view().settings().own().design.id, "one-commit"); // Another design is only borrowed.
-        click<QPushButton>("nextStep");
-        QTRY_VERIFY(now().experiment().design.id == "one-commit" && now().totals().kills > 0);
-        press("stopTraffic");
-        settle();
-        QCOMPARE(nextStep(), "Start the course");
-        click<QPushButton>("nextStep");
-        QCOMPARE(find<QTabBar>("pages")->currentIndex(), int(MainWindow::Page::Lessons));
-    }
-
     void aChangedLevelLeadsToThePowerCut()
     {
         openWindow({1366, 768});
@@ -388,28 +354,12 @@ private Q_SLOTS:
         QVERIFY(playFailureUnder(FaultClass::PowerCut));
         settle();
         QCOMPARE(now().verdict(), Verdict::Lost);
-        QTRY_COMPARE(nextStep(), "Run again with FULL");
+        QTRY_COMPARE(nextStep(), "Fix: synchronous = FULL");
         waitForRun([this] { QTest::keyClick(find<QPushButton>("nextStep"), Qt::Key_Return); });
         QCOMPARE(now().verdict(), Verdict::Once);
         QMenu *designs = find<QToolButton>("designs")->menu();
         Q_EMIT designs->aboutToShow();
         QVERIFY(designs->findChildren<QAction *>("design-one-commit").constLast()->isChecked());
-    }
-
-    SAMPLED void everyOfferedFixWorks()
-    {
-        LabTest lab;
-        int offers = 0;
-        for (const Design &design : Sample::everyNth(5).filter(builtInDesigns())) {
-            for (const Case &one : killPointCases(LabTest::experiment(design.id))) {
-                const auto fix = fixFor(lab.run(one.experiment));
-                if (!fix)
-                    continue;
-                ++offers;
-                QVERIFY2(judgementOf(lab.run(*fix).latest()) == Verdict::Once, qPrintable(design.id + u' ' + one.label()));
-            }
-        }
-        QVERIFY(offers > 0);
     }
 
     void theMenusStayVisibleWhileTheLanguageIsAdded()

@@ -81,13 +81,13 @@ private Q_SLOTS:
         edit([](Experiment &experiment) { experiment.file = {Journal::Wal, Synchronous::Off}; });
         run();
         QCOMPARE(now().assessment().count(Verdict::Lost), 9);
-        QTRY_COMPARE(nextStep(), "Run again with FULL");
+        QTRY_COMPARE(nextStep(), "Fix: synchronous = FULL");
 
         edit([](Experiment &experiment) { experiment.fault.target = {}; });
         chooseClients(u"5");
         QCOMPARE(settings().target(), FaultTarget()); // The user's choice stays.
         run();
-        QVERIFY2(headlineDetail().contains("nothing had been committed yet"), qPrintable(headlineDetail()));
+        QVERIFY2(headlineDetail().startsWith("Nothing had been committed yet"), qPrintable(headlineDetail()));
     }
 
     void aPowerCutThatNeverCameIsSaidSo()
@@ -161,7 +161,7 @@ private Q_SLOTS:
             experiment.file = {Journal::Delete, Synchronous::Off};
         });
         run();
-        QTRY_COMPARE(nextStep(), "Run again with EXTRA");
+        QTRY_COMPARE(nextStep(), "Fix: synchronous = EXTRA");
         runBy([this] { click<QPushButton>("nextStep"); });
         QVERIFY(now().hasLostPower() && now().verdict() == Verdict::Once);
     }
@@ -212,8 +212,10 @@ private Q_SLOTS:
             experiment.file = {Journal::Wal, Synchronous::Off};
         });
         run();
-        QTRY_COMPARE(nextStep(), "Run again with FULL");
+        QTRY_COMPARE(nextStep(), "Fix: synchronous = FULL");
         runBy([this] { click<QPushButton>("nextStep"); });
+        chooseIn("synchronous", "OFF"); // Only a level that is not durable has several outcomes.
+        run();
         showLabTab(TraceColumn::Storage);
         const auto isWhollyVisible = [](const QWidget *widget) {
             return widget->isVisible() && widget->visibleRegion().boundingRect() == widget->rect();
@@ -279,18 +281,7 @@ private Q_SLOTS:
         settle();
         QVERIFY(losesRows(now().cut()->effect()));
         QVERIFY(now().assessment().count(Verdict::Duplicate) > 0 && now().assessment().count(Verdict::Lost) == 0);
-        QTRY_COMPARE(nextStep(), "Try the fix");
-    }
-
-    void aFailureIsNotPresentedAsTheFix()
-    {
-        chooseDesign(u"one-commit");
-        run();
-        QCOMPARE(nextStep(), "Try traffic without the fix");
-        QVERIFY(playFailureUnder(FaultClass::Expiry));
-        settle();
-        QCOMPARE(now().verdict(), Verdict::Duplicate);
-        QVERIFY(nextStep() != "Try traffic without the fix");
+        QTRY_COMPARE(nextStep(), "Fix: effect and record in one COMMIT");
     }
 
     void aCutByHandIsRepeatedInsteadOfTheArmedOne()
@@ -304,7 +295,7 @@ private Q_SLOTS:
         m_window->session().setPace(Run::Unlimited);
         settle();
         QVERIFY2(!sceneText().contains("request 20"), qPrintable(sceneText()));
-        QTRY_COMPARE(nextStep(), "Run again with FULL");
+        QTRY_COMPARE(nextStep(), "Fix: synchronous = FULL");
         runBy([this] { click<QPushButton>("nextStep"); });
         QVERIFY(now().hasLostPower() && now().assessment().requestCount() < 20 && isPair());
     }

@@ -1,11 +1,8 @@
-#include "export/runfile/guaranteestore.h"
 #include "ui/window/windowtest.h"
-
-#include <QRandomGenerator>
 
 using namespace retrylab;
 
-/// Follows the headline's button after a power cut, and compares the kill points' outcomes with runs.
+/// Follows the headline's button in the window, and compares the kill points' outcomes with runs.
 class TestSuggestions : public QObject, WindowTest
 {
     Q_OBJECT
@@ -31,15 +28,12 @@ class TestSuggestions : public QObject, WindowTest
         press("run");
         waitForResult(before);
     }
-    /// Returns false if the button suggests something else than another power cut.
-    bool followSuggestion()
+    void follow(const QString &label)
     {
-        if (!nextStep().contains(QRegularExpression("^(Run again with|Run the cut that breaks it|Try the fix)")))
-            return false;
+        QTRY_COMPARE(nextStep(), label);
         const quint64 before = now().fold();
         click<QAbstractButton>("nextStep");
         waitForResult(before);
-        return true;
     }
     QString sign() const { return m_window->view().findChild<QLabel *>("headlineSign")->text(); }
 
@@ -54,68 +48,58 @@ private Q_SLOTS:
     }
     void cleanup() { tidyUp(); }
 
-    void aLuckyCutLeadsToTheDurableLevel()
+    void theButtonLeadsFromTheDefaultsToAllFiveGuarantees()
+    {
+        trigger("showGuarantees");
+        run(ExperimentModel::defaults());
+        for (const auto &[label, isHarmless] : {std::pair("Fix: effect and record in one COMMIT", true),
+                                                {"Next: a power cut breaks it", false},
+                                                {"Fix: synchronous = EXTRA", true},
+                                                {"Next: a retry after expiry breaks it", false},
+                                                {"Fix: one COMMIT, old requests refused", true}}) {
+            follow(label);
+            QVERIFY2(isBad(now().verdict()) != isHarmless, label);
+        }
+        QTRY_COMPARE(nextStep(), "All five hold with default clients and retention: try traffic");
+        almostFullSpeed();
+        click<QAbstractButton>("nextStep");
+        QTRY_VERIFY(now().experiment().isTraffic() && now().totals().kills > 0);
+        press("stopTraffic");
+        settle();
+        const ExperimentModel &settings = m_window->view().settings();
+        QVERIFY(!settings.isBorrowed() && !settings.own().keepSeconds);
+        QCOMPARE(settings.own().design.id, "refuse-old");
+        QCOMPARE(settings.own().file.synchronous, Synchronous::Extra);
+        QVERIFY(nextStep().isEmpty() && find<QAbstractButton>("lessonLink")->isVisible());
+    }
+
+    void aCounterexampleKeepsTheUsersOwnSettings()
+    {
+        trigger("showGuarantees");
+        const Experiment own = powerCut(*findDesign(u"effect-first"), {Journal::Wal, Synchronous::Full}, 0, 3);
+        run(own);
+        follow("Next: a kill breaks it");
+        QCOMPARE(now().verdict(), Verdict::Duplicate);
+        QCOMPARE(m_window->view().settings().own(), own);
+    }
+
+    void aHarmlessCutAtALowLevelGetsNoTick()
     {
         const Design design = *findDesign(u"one-commit");
-        run(powerCut(design, {Journal::Delete, Synchronous::Off}, 3));
-        QCOMPARE(now().verdict(), Verdict::Corrupt);
-        QCOMPARE(nextStep(), "Run again with EXTRA");
-
         run(powerCut(design, {Journal::Delete, Synchronous::Normal}, 3));
         QCOMPARE(sign(), "!");
-        QVERIFY2(headlineDetail().startsWith("This cut was lucky"), qPrintable(headlineDetail()));
-        QCOMPARE(nextStep(), "Run the cut that breaks it");
-        QVERIFY(followSuggestion() && isBad(now().verdict()));
-        QCOMPARE(now().experiment().file.synchronous, Synchronous::Normal);
-        QCOMPARE(nextStep(), "Run again with EXTRA");
-        QVERIFY(followSuggestion());
-        QVERIFY2(sign() == "✓", qPrintable(headlineDetail()));
-        QVERIFY(headlineDetail().contains("DELETE with synchronous=EXTRA"));
+        run(powerCut(design, {Journal::Delete, Synchronous::Off}, 3));
+        QCOMPARE(now().verdict(), Verdict::Corrupt);
+        follow("Fix: synchronous = EXTRA");
+        QCOMPARE(sign(), "✓");
     }
 
-    void aDurableLevelDoesNotRepairTheDesign()
+    void tryingAFixLeavesTheLabFileAlone()
     {
-        run(powerCut(*findDesign(u"effect-first"), {Journal::Wal, Synchronous::Full}, 0));
-        QCOMPARE(sign(), "!");
-        QVERIFY(followSuggestion());
-        QCOMPARE(now().verdict(), Verdict::Duplicate);
-        QVERIFY2(headlineDetail().contains("The level is durable, but"), qPrintable(headlineDetail()));
-        QCOMPARE(nextStep(), "Try the fix");
-    }
-
-    void everyPathEndsOnATrueTick_data()
-    {
-        QTest::addColumn<int>("seed");
-        Sample sample = Sample::everyNth(10);
-        for (int seed = 0; seed < 100; ++seed)
-            sample.newRow(QString::number(seed)) << seed;
-    }
-    SLOW EXHAUSTIVE void everyPathEndsOnATrueTick()
-    {
-        QFETCH(const int, seed);
-        QRandomGenerator random(seed);
-        const auto pick = [&random](const auto &list) { return list[random.bounded(int(list.size()))]; };
-        const Design design = pick(builtInDesigns());
-        const Journal journal = pick(
-            QList{Journal::Delete, Journal::Delete, Journal::Wal, Journal::Wal, Journal::Truncate, Journal::Persist});
-        const Synchronous level = pick(allSynchronous());
-        const int point = random.bounded(design.killPointCount());
-        run(powerCut(design, {journal, level}, point, pick(QList{1, 1, 3})));
-        QStringList path{design.id + ' ' + journalWord(journal) + ' ' + synchronousWord(level)};
-        for (QString button = nextStep(); followSuggestion() && !QTest::currentTestFailed(); button = nextStep()) {
-            path << button;
-            QVERIFY2(path.size() < 10, qPrintable(path.join(", ")));
-            QVERIFY2(now().cut(), qPrintable(path.join(", ")));
-            if (button.startsWith("Run again with"))
-                QCOMPARE(button, journal == Journal::Delete ? "Run again with EXTRA" : "Run again with FULL");
-            if (button == "Run the cut that breaks it")
-                QVERIFY2(sign() != "✓" && !headlineDetail().contains("lucky"), qPrintable(path.join(", ")));
-        }
-        QVERIFY2(sign() == "✓", qPrintable(path.join(", "))); // Every built-in design has a fix.
-        const Experiment last = now().experiment();
-        const auto table = findGuarantees(GuaranteeTable::of({last.design}, GuaranteeSettings::of(last)));
-        QVERIFY(table);
-        QVERIFY2(!table->rows[0].under(FaultClass::PowerCut).failure, qPrintable(path.join(", ")));
+        run(ExperimentModel::defaults());
+        QCOMPARE(nextStep(), "Fix: effect and record in one COMMIT");
+        QCOMPARE(countsByShell(file()), "2,1");
+        QVERIFY(!now().interfered());
     }
 
     void aKillPointShowsWhatRunGives_data()

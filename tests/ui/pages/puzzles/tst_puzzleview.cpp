@@ -13,7 +13,6 @@
 #include "ui/views/trace/tracereader.h"
 #include "ui/window/windowtest.h"
 #include "views/explanation/headlinebar.h"
-#include "views/explanation/whypanel.h"
 #include "views/questions/answerfield.h"
 #include "views/questions/questionbox.h"
 #include "views/steps/stepeditor.h"
@@ -21,8 +20,6 @@
 #include "views/steps/steplistview.h"
 #include "widgets/style.h"
 #include "widgets/theme.h"
-#include "model/history/testedcauses.h"
-#include "narration/whytopics.h"
 
 #include <QAccessible>
 #include <QCheckBox>
@@ -607,15 +604,14 @@ private Q_SLOTS:
         openWindow({1366, 768});
         openLesson(QStringLiteral("61-the-early-commit"));
         QTRY_VERIFY(find<QLabel>("originalFailure")->isVisible());
-        QVERIFY2(shownWhy().contains("It crashed before") && !shownWhy().contains("one transaction"), qPrintable(shownWhy()));
+        QVERIFY2(shownWhy().contains("The worker crashed after committing the job") && !shownWhy().contains("one transaction"),
+                 qPrintable(shownWhy()));
         rebuild(find<LessonPage>()->lesson()->runs[0].experiment.design.steps,
                 "begin-immediate,look-up,insert-record,commit,insert-job,reply");
         attack();
         for (const LessonRun &run : find<LessonPage>()->runs()) {
             find<LessonStage>()->show(run.id, {});
-            const Moment &end = find<LessonStage>()->timeline().latest();
-            for (const Cause &cause : testedCauses(end, 0))
-                QVERIFY2(!shownWhy().contains(topicOfCause(cause, end.experiment()).paragraph), qPrintable(shownWhy()));
+            QCOMPARE(shownWhy(), headlineOf(find<LessonStage>()->timeline().latest()).detail);
         }
     }
 
@@ -690,18 +686,11 @@ private Q_SLOTS:
         playOut({});
         const Moment &end = puzzle().state().moment;
         QCOMPARE(puzzleHeadline().detail, headlineOf(end).whole());
-        const auto *why = puzzle().findChild<WhyPanel *>();
-        QTRY_VERIFY(why && why->isVisible());
-        const QString text = why->findChild<QTextEdit *>()->toPlainText();
-        QVERIFY2(text.contains(explain(end).paragraphs.constFirst()) && text.contains("record"), qPrintable(text));
-        clickAndWait("puzzleUndo");
-        QVERIFY(!why->isVisible());
 
         openPuzzle(QStringLiteral("44-two-memories")); // It allows no kill, and has no kill points.
         playOut({});
-        QTRY_VERIFY(why->isVisible());
-        const QString advice = puzzleHeadline().detail + why->findChild<QTextEdit *>()->toPlainText();
-        QVERIFY2(advice.contains("Without a crash") && !advice.contains("kill"), qPrintable(advice));
+        QCOMPARE(puzzleHeadline().detail, headlineOf(puzzle().state().moment).whole());
+        QVERIFY(!puzzleHeadline().detail.contains("kill"));
     }
 
     void screenReaderReachesStepsGoalAndKeys()

@@ -85,15 +85,20 @@ private Q_SLOTS:
     void keysMoveTheKillPoint()
     {
         Experiment experiment = LabTest::experiment(u"one-commit", "before-commit");
-        const QList<Case> cases = fileOpCases(experiment, kCommit, opsOf(LabTest::experiment()).value(kCommit));
-        QVERIFY(cases.size() >= 5);
+        const QList<InnerKillPoint> cases = innerKillPoints(experiment, opsOf(LabTest::experiment()));
+        QStringList labels;
+        for (const InnerKillPoint &one : cases)
+            labels << one.label().section(": ", 1);
+        QCOMPARE(labels, QStringList({"before “fsync the journal’s pages”", "before “mark the journal as valid”",
+                                      "before “fsync the journal”", "while writing the database", "before “fsync the database”",
+                                      "before “delete the journal”"}));
         ExperimentPanel panel;
         panel.setExperiment(experiment);
         panel.setFileOperations(cases);
         auto *choice = panel.findChild<QComboBox *>("killInside");
-        for (const Case &one : cases) {
+        for (const InnerKillPoint &one : cases) {
             QTest::keyClick(choice, Qt::Key_Down);
-            QVERIFY(panel.experiment().fault.place == one.experiment.fault.place);
+            QVERIFY(panel.experiment().fault.place == one.place);
             QCOMPARE(choice->currentText(), one.label());
         }
     }

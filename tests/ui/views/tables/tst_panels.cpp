@@ -246,7 +246,7 @@ private Q_SLOTS:
         WhyPanel panel;
         panel.resize(290, 160);
         panel.show();
-        const Why why{"title", QStringList(20, "a paragraph that is long enough to be scrolled"), "note", {}, Verdict::Once};
+        const Why why{"title", QStringList(20, "a paragraph that is long enough to be scrolled"), "note", Verdict::Once};
         panel.show(why);
         QApplication::processEvents();
         auto *bar = panel.findChild<QTextEdit *>("why")->verticalScrollBar();
@@ -255,7 +255,7 @@ private Q_SLOTS:
         panel.show(why);
         QApplication::processEvents();
         QCOMPARE(bar->value(), 40);
-        panel.show({"title", QStringList(30, "another text, of which nobody has read a word yet"), {}, {}, Verdict::Once});
+        panel.show({"title", QStringList(30, "another text, of which nobody has read a word yet"), {}, Verdict::Once});
         QApplication::processEvents();
         QCOMPARE(bar->value(), 0);
     }
@@ -276,7 +276,7 @@ private Q_SLOTS:
     void markupIsNotInterpreted()
     {
         WhyPanel panel;
-        panel.show({"<b>title</b>", {"<img src=x>", "a & b"}, {}, {}, Verdict::Lost});
+        panel.show({"<b>title</b>", {"<img src=x>", "a & b"}, {}, Verdict::Lost});
         QCOMPARE(panel.findChild<QTextEdit *>("why")->toPlainText(), "<img src=x>\na & b");
         auto *badge = panel.findChild<QLabel *>("verdict");
         QVERIFY(badge->text().contains(verdictSign(Verdict::Lost)));

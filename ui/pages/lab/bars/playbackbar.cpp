@@ -15,10 +15,12 @@ using namespace Qt::StringLiterals;
 namespace retrylab {
 
 PlaybackBar::PlaybackBar(PlaybackModel &playback, QSlider *slider)
-    : m_playback(playback), m_messages(new DeliveryBar), m_backToLive(new QPushButton), m_resume(new QPushButton),
-      m_slider(slider), m_controls(new QWidget), m_forward(new QAction(this)), m_replay(new QAction(this))
+    : m_playback(playback), m_messages(new DeliveryBar), m_backToLive(new QPushButton), m_toResult(new QPushButton),
+      m_resume(new QPushButton), m_slider(slider), m_controls(new QWidget), m_forward(new QAction(this)),
+      m_replay(new QAction(this))
 {
     m_backToLive->setObjectName(u"backToLive"_s);
+    m_toResult->setObjectName(u"backToResult"_s);
     m_resume->setObjectName(u"resume"_s);
     m_forward->setObjectName(u"stepForward"_s);
     m_replay->setObjectName(u"watchDeath"_s);
@@ -28,7 +30,7 @@ PlaybackBar::PlaybackBar(PlaybackModel &playback, QSlider *slider)
 
     auto *offers = new QHBoxLayout;
     offers->setAlignment(Qt::AlignLeft);
-    for (QAbstractButton *button : {m_resume, m_backToLive}) {
+    for (QAbstractButton *button : {m_toResult, m_resume, m_backToLive}) {
         offers->addWidget(button);
         button->hide();
     }
@@ -44,6 +46,10 @@ PlaybackBar::PlaybackBar(PlaybackModel &playback, QSlider *slider)
     connect(m_forward, &QAction::triggered, this, [this] { m_playback.step(1); });
     connect(m_replay, &QAction::triggered, &playback, &PlaybackModel::replayCrash);
     connect(m_backToLive, &QPushButton::clicked, &playback, &PlaybackModel::showLive);
+    connect(m_toResult, &QPushButton::clicked, this, [this] {
+        window()->setFocus(); // The button disappears, and Space would press the next one.
+        m_playback.seek(m_playback.timeline().events().size());
+    });
     connect(m_resume, &QPushButton::clicked, this, [this] {
         window()->setFocus(); // The button disappears, and Space would press the next one.
         Q_EMIT resumeRequested();
@@ -68,6 +74,8 @@ void PlaybackBar::showPosition()
     m_slider->setVisible(showsRun && m_playback.hasHistory());
     m_resume->setVisible(showsRun && !m_controls->isHidden() && position > 0 && (position < count || offersLiveRun));
     m_backToLive->setVisible(offersLiveRun);
+    m_toResult->setVisible(showsRun && m_playback.isOfRun() && timeline.latest().hasEnded() && position < count &&
+                           !m_playback.isPresenting());
 }
 
 void PlaybackBar::setControlsShown(bool shown)
@@ -80,6 +88,8 @@ void PlaybackBar::retranslate()
 {
     m_backToLive->setText(tr("Back to the live run"));
     m_backToLive->setToolTip(tr("Return to the latest point of the most recent run"));
+    m_toResult->setText(tr("Back to the result"));
+    m_toResult->setToolTip(tr("Go to the end of the run"));
     m_resume->setText(tr("Resume from here"));
     m_resume->setToolTip(tr(
         "Re-execute the run up to this point with real workers. You can then step, kill a worker or send a different request."));

@@ -40,7 +40,7 @@ private:
 
     PlaybackModel &m_playback;
     DeliveryBar *m_messages;
-    QAbstractButton *m_backToLive, *m_resume;
+    QAbstractButton *m_backToLive, *m_toResult, *m_resume;
     QSlider *m_slider;
     QWidget *m_controls;
     QAction *m_forward, *m_replay;

@@ -168,11 +168,11 @@ void ExperimentPanel::setOwnDesigns(const QList<Design> &own)
     setExperiment(now);
 }
 
-void ExperimentPanel::setFileOperations(const QList<Case> &cases)
+void ExperimentPanel::setFileOperations(const QList<InnerKillPoint> &points)
 {
-    if (cases.isEmpty() && m_fileOperations.isEmpty())
+    if (points.isEmpty() && m_fileOperations.isEmpty())
         return;
-    m_fileOperations = cases;
+    m_fileOperations = points;
     fillKillPoints();
 }
 
@@ -236,7 +236,7 @@ void ExperimentPanel::userChanged()
     m_experiment.retryAfterSeconds = secondsFromText(m_retryAfter->text());
     FaultPlace &place = m_experiment.fault.place;
     if (const int kill = m_kill->currentIndex(); kill > 0)
-        place = m_fileOperations[kill - 1].experiment.fault.place;
+        place = m_fileOperations[kill - 1].place;
     else if (kill == 0 && place.fileOp())
         place = FaultPlace::beforeStep(place.step());
     showOutsideFields();
@@ -279,8 +279,8 @@ void ExperimentPanel::fillKillPoints()
     m_kill->addItem(tr("no, between two steps"));
     const FaultPlace &place = m_experiment.fault.place;
     int current = place.fileOp() ? -1 : 0;
-    for (const Case &one : std::as_const(m_fileOperations)) {
-        current = one.experiment.fault.place == place ? m_kill->count() : current;
+    for (const InnerKillPoint &one : std::as_const(m_fileOperations)) {
+        current = one.place == place ? m_kill->count() : current;
         m_kill->addItem(one.label());
     }
     m_kill->setOther(killLabel(m_experiment));
@@ -301,7 +301,7 @@ void ExperimentPanel::retranslate()
 {
     const bool was = std::exchange(m_filling, true);
     name(m_retryDesign, tr("Retry with"), tr("The design that handles the retry; it can differ from that of the first attempt"));
-    name(m_kill, tr("Crash inside a step"), tr("Move the kill point into a step, before one of SQLite’s file operations"));
+    name(m_kill, tr("Crash inside a step"), tr("Move the kill point into a commit, between SQLite’s file operations"));
     name(m_scope, tr("scope"), tr("Identifies the caller. The scope and request ID together form the key."));
     name(m_rid, tr("rid"), tr("The request ID (idempotency key), reused on every retry"));
     name(m_payload, tr("payload"), tr("The request body. A server that compares it can reject a reused request ID."));

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "model/experiment/experiment.h"
+#include "narration/innerkillpoints.h"
 #include "widgets/fieldform.h"
 
 class QCheckBox;
@@ -28,7 +28,7 @@ public:
     /// of now. Emits nothing.
     void setOwnDesigns(const QList<Design> &own);
     /// The kill points inside the steps of the design. Emits nothing.
-    void setFileOperations(const QList<Case> &cases);
+    void setFileOperations(const QList<InnerKillPoint> &points);
     bool isValid() const { return problem().isEmpty(); }
     /// What must be mended before a run, in one sentence; empty if nothing.
     QString problem() const;
@@ -68,7 +68,7 @@ private:
     QWidget *m_requestLine;
     QLabel *m_problem;
     Experiment m_experiment;
-    QList<Case> m_fileOperations;
+    QList<InnerKillPoint> m_fileOperations;
     QList<Design> m_designs = builtInDesigns(); ///< As the lists offer them.
     bool m_filling = true; ///< What changes is not by the user: until the fields have their first values, too.
 };

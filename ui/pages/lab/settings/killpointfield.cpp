@@ -151,26 +151,17 @@ void KillPointField::showOutcomes()
     if (const int point = firstHarmfulPoint(results); std::exchange(m_firstHarmfulPoint, point) != point && point >= 0)
         revealKillPoint();
 
-    QString caption;
-    switch (m_outcomes.visibility()) {
-    case Off: break;
-    case BeforePrediction: caption = m_hasCrash ? tr("outcomes appear after a run") : tr("outcomes appear after a kill"); break;
-    case Covered: caption = tr("outcomes are hidden for now"); break;
-    case InRace: caption = tr("a race has no outcome per point"); break;
-    case TooManyRequests:
-        caption = m_settings.current().isTraffic() ? tr("traffic has no outcome per point")
-                                                   : tr("too many requests for outcomes");
-        break;
-    case NotRepeatable: caption = tr("run it to see the outcome"); break;
-    case Shown:
-        caption = m_settings.current().fault.cutsPower() ? tr("worst outcome of a run") : tr("outcome of a run");
-        if (!m_hasCrash && !m_settings.current().fault.cutsPower())
-            caption = tr("outcome if killed there");
-        if (predicted > 0)
-            caption = tr("you were right at %1 of %2").arg(correct).arg(predicted);
-        break;
-    }
-    m_caption->setText(caption);
+    const QString caption = predicted > 0 ? tr("you were right at %1 of %2").arg(correct).arg(predicted) : captionOf(shown);
+    m_caption->setText(m_outcomes.visibility() == Shown ? caption : QString());
+}
+
+QString KillPointField::captionOf(const KillPointResults &shown) const
+{
+    if (shown.harmsWithoutKill())
+        return tr("the harm also happens without a crash");
+    if (m_settings.current().fault.cutsPower())
+        return tr("worst outcome of a run");
+    return m_hasCrash ? tr("outcome of a run") : tr("outcome if killed there");
 }
 
 void KillPointField::askForPrediction(int point)

@@ -12,6 +12,7 @@ namespace retrylab {
 class ExperimentModel;
 class KillPointList;
 class KillPointOutcomes;
+struct KillPointResults;
 class SegmentedControl;
 class TargetButton;
 
@@ -35,6 +36,7 @@ private:
     void showOutcomes();
     void revealKillPoint();
     void chooseCrash(Crash crash);
+    QString captionOf(const KillPointResults &shown) const;
     void askForPrediction(int point);
     void retranslate();
 

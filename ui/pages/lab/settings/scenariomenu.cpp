@@ -17,9 +17,6 @@ void ScenarioMenu::fill()
     qDeleteAll(findChildren<QMenu *>(Qt::FindDirectChildrenOnly));
     addAction(tr("Present the supplied lecture"), this, &ScenarioMenu::lectureWanted)
         ->setObjectName(QStringLiteral("scenarioLecture"));
-    if (m_current)
-        addAction(tr("Restore my settings"), this, &ScenarioMenu::ownSettingsWanted)
-            ->setObjectName(QStringLiteral("leaveScenario"));
     addSeparator();
     int number = 0;
     for (const CoursePart &part : builtInCourse().core) {
@@ -30,6 +27,10 @@ void ScenarioMenu::fill()
                 addScenario(*examples, scenario);
         }
     }
+    if (!m_current)
+        return;
+    addSeparator(); // At the end, so that the other entries keep their places.
+    addAction(tr("Restore my settings"), this, &ScenarioMenu::ownSettingsWanted)->setObjectName(QStringLiteral("leaveScenario"));
 }
 
 void ScenarioMenu::addScenario(QMenu &menu, const Scenario &scenario)

@@ -197,7 +197,7 @@ QList<Recording> KillPointOutcomes::recordings() const
     return runs;
 }
 
-QList<Case> KillPointOutcomes::fileOperations() const
+QList<InnerKillPoint> KillPointOutcomes::fileOperations() const
 {
     const int afterLastStep = m_base.design.killPointCount() - 1;
     if (!m_recordings.contains(afterLastStep))
@@ -206,10 +206,7 @@ QList<Case> KillPointOutcomes::fileOperations() const
     Moment moment(run.experiment);
     for (qsizetype i = 0; i < run.events.size() && !moment.kill(); ++i) // The retry has other operations.
         moment.apply(run.events[i]);
-    QList<Case> cases;
-    for (int step = 0; step < afterLastStep; ++step)
-        cases += fileOpCases(m_base, step, moment.stepOps().value(step));
-    return cases;
+    return innerKillPoints(m_base, moment.stepOps());
 }
 
 bool KillPointOutcomes::awaitsPrediction(int row) const

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "narration/innerkillpoints.h"
 #include "narration/killpointresults.h"
 #include "session/failedwork.h"
 #include "session/labsession.h"
@@ -49,7 +50,7 @@ public:
     /// The runs behind those outcomes.
     QList<Recording> recordings() const;
     /// The kill points inside the steps. Empty until a run has recorded them.
-    QList<Case> fileOperations() const;
+    QList<InnerKillPoint> fileOperations() const;
     bool isRunning() const { return m_batch != 0; }
 
     /// Whether the outcome of this case stays hidden until predict() is called.

@@ -4,15 +4,22 @@
 #include "pages/lab/state/playbackmodel.h"
 
 #include <algorithm>
+#include <utility>
 
 namespace retrylab {
 
 SettingsTracker::SettingsTracker(const ExperimentModel &settings, const PlaybackModel &playback)
     : m_settings(settings), m_playback(playback)
 {
-    connect(&settings, &ExperimentModel::edited, this, [this] { m_isEdited = true; });
-    connect(&settings, &ExperimentModel::originChanged, this, [this] { m_isEdited = false; });
-    connect(&playback, &PlaybackModel::timelineReplaced, this, [this] { m_isEdited = false; });
+    connect(&settings, &ExperimentModel::edited, this, [this] { setEdited(true); });
+    connect(&settings, &ExperimentModel::originChanged, this, [this] { setEdited(false); });
+    connect(&playback, &PlaybackModel::timelineReplaced, this, [this] { setEdited(false); });
+}
+
+void SettingsTracker::setEdited(bool isEdited)
+{
+    if (std::exchange(m_isEdited, isEdited) != isEdited)
+        Q_EMIT changed();
 }
 
 bool SettingsTracker::differFromShownRun() const

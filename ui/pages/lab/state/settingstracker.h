@@ -21,7 +21,12 @@ public:
     /// Whether they differ because the user has edited them since that run appeared.
     bool hasUntriedEdit() const { return m_isEdited && differFromShownRun(); }
 
+Q_SIGNALS:
+    /// hasUntriedEdit() may have changed.
+    void changed();
+
 private:
+    void setEdited(bool isEdited);
     bool wasSent(const Request &request) const;
 
     const ExperimentModel &m_settings;

@@ -85,8 +85,6 @@ bool PageDriver::dispatch(const QString &name, const QString &value)
         return false;
     if (const auto segment = QStringList{"killProcess", "cutPower", "noKillPoint"}.indexOf(name); segment >= 0)
         return setField("failure", QString::number(segment));
-    if (name == "nextStep" && nextStep() == "Start the course") // That would leave the page.
-        return false;
     if (name == "nextStep" && nextStep().contains("traffic")) // It has 10,000 requests. "clientMode" starts shorter traffic.
         return false;
     if (name == "scenario")

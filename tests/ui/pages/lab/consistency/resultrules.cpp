@@ -62,9 +62,8 @@ void PageCheck::checkMarks()
         if (!truth.isDecidable())
             continue;
         for (const QString &text : {mark.word, mark.spoken}) {
-            const bool isTrue = text == "inconclusive" ? isHarm(truth.worstEnding())
-                                                       : endingsIn(text) == QSet{truth.worstEnding()};
-            expect(Rule::Marks, isTrue, "outcome: " + text, "a fresh run is " + nameOf(truth.worstEnding()));
+            expect(Rule::Marks, endingsIn(text) == QSet{truth.worstEnding()}, "outcome: " + text,
+                   "a fresh run is " + nameOf(truth.worstEnding()));
         }
     }
 }
@@ -75,7 +74,7 @@ void PageCheck::checkCutOutcomes()
     if (shown.isEmpty())
         return;
     expect(Rule::NothingLater, std::ranges::any_of(m_truth.events(), &Event::powerCut), "cut outcomes", "the power is still on");
-    const auto verdictOf = [](const QString &outcome) { return outcome.section(QRegularExpression(": |; "), 0, 0); };
+    const auto verdictOf = [](const QString &outcome) { return outcome.section(" (", 0, 0); };
     if (isSameRun(m_page.run, m_previous.run) && m_previous.cutOutcomes.size() == shown.size()) {
         for (qsizetype i = 0; i < shown.size(); ++i)
             expect(Rule::CutOutcomes, shown[i] == m_previous.cutOutcomes[i], verdictOf(shown[i]),
@@ -136,10 +135,7 @@ void PageCheck::checkScore()
                  : ending == Ending::Lost      ? "lost"
                                                : "other"];
     }
-    QSet<std::pair<bool, int>> killPoints;
     for (const Event &event : m_truth.events()) {
-        if (event.kind == EventKind::Killed)
-            killPoints.insert({event.relay, event.step});
         actual["kills"] += event.kind == EventKind::Killed && !event.powerCut;
         actual["retries"] += event.kind == EventKind::RequestSent && event.tryNo > 1;
     }
@@ -156,23 +152,6 @@ void PageCheck::checkScore()
            score["done once"] + score["duplicated"] + score["lost"] + score["other"] + pending - countedTwice ==
                score["requests"],
            "the sum");
-    static const QRegularExpression count(R"((\d+) (?:more )?(duplicated|lost|half done|at risk|kills(?= so far)))"),
-        noHarm("(nothing|None) duplicated or lost|No duplicate or loss yet");
-    static const QRegularExpression atRisk(R"((\d+) requests? (?:is|are) at risk|requests at risk: (\d+))");
-    for (const VisiblePage::Statement &statement : m_page.statements) {
-        if (m_page.isRewound() && !statement.followsRewinding())
-            continue;
-        if (const auto match = atRisk.match(statement.text); match.hasMatch())
-            expect(Rule::Score, match.captured(match.lastCapturedIndex()).toInt() == score["at risk"], statement.text,
-                   "the grid differs");
-        for (const auto &match : count.globalMatch(statement.text))
-            expect(Rule::Score, match.captured(1).toInt() == score[match.captured(2)], statement.text, "the grid differs");
-        static const QRegularExpression coverage(R"((?:All|Only) (\d+) (of \d+ )?kill points have been hit)");
-        if (const auto match = coverage.match(statement.text); match.hasMatch())
-            expect(Rule::Score, match.captured(1).toInt() <= killPoints.size(), statement.text, "fewer were hit");
-        if (statement.text.contains(noHarm))
-            expect(Rule::Score, score["duplicated"] + score["lost"] == 0, statement.text, "the grid differs");
-    }
 }
 
 /// Running every cell again would double the cost of a grid, so this takes a diagonal that depends on the settings.

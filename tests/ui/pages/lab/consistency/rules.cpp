@@ -35,8 +35,8 @@ std::optional<int> killPointOf(const Experiment &experiment)
 
 QString nameOf(Rule rule)
 {
-    return QStringList{"readable", "rows",         "file", "row tags", "verdict", "agreement", "harmless", "cause",
-                       "marks",    "cut outcomes", "grid", "score",    "subject", "status",    "order",    "nothing later"}
+    return QStringList{"rows", "file",  "row tags", "verdict", "harmless", "marks",        "cut outcomes",
+                       "grid", "score", "subject",  "status",  "order",    "nothing later"}
         .at(int(rule));
 }
 
@@ -70,7 +70,7 @@ QList<Violation> PageCheck::run(bool isFollowUp)
     checkTraceOrder();
     for (const VisiblePage::TraceItem &item : m_page.trace)
         checkTraceItem(item);
-    m_page.isRewound() ? checkRewoundStatements() : checkStatements();
+    checkVerdict();
     checkMarks();
     checkCutOutcomes();
     checkGrid();
@@ -83,6 +83,27 @@ void PageCheck::expect(Rule rule, bool holds, const QString &text, const QString
     ++m_uses[rule];
     if (!holds)
         m_violations.append({rule, text, truth});
+}
+
+/// The headline is about the end of the run, even while rewinding. tst_labreport checks its sentence.
+void PageCheck::checkVerdict()
+{
+    const RunTruth truth = truthAtEnd(m_page.run);
+    const Experiment &ran = m_page.run.experiment;
+    const bool canRelaysRace = ran.relays > 1 && (ran.sendsOrders() || !ran.schedule.isEmpty());
+    const bool hasRivals = (ran.sharedRequest && ran.clients > 1) || canRelaysRace;
+    if (truth.hasEnded() && !truth.hadFault() && !hasRivals && truth.startedEmpty() && !ran.retryDesign)
+        expect(Rule::Harmless, !isHarm(truth.worstEnding()), ran.design.id, nameOf(truth.worstEnding()));
+    if (m_page.headline.kind != Headline::Kind::Verdict || !m_page.headline.verdict || !truth.isDecidable())
+        return;
+    const Judgement shown = *m_page.headline.verdict;
+    const QMap<Verdict, Ending> endings{{Verdict::Nothing, Ending::Nothing},   {Verdict::Half, Ending::Half},
+                                        {Verdict::ReusedId, Ending::ReusedId}, {Verdict::Duplicate, Ending::Duplicate},
+                                        {Verdict::Lost, Ending::Lost},         {Verdict::Corrupt, Ending::Corrupt}};
+    const Ending ending = endings.value(shown.verdict, shown.qualifier == Qualifier::Repaired ? Ending::Repaired : Ending::Once);
+    expect(Rule::Verdict, ending == truth.worstEnding(), m_page.headline.text, "the run is " + nameOf(truth.worstEnding()));
+    if (verdictTone(shown) == VerdictTone::Good && std::ranges::any_of(m_page.run.events, &Event::powerCut))
+        expect(Rule::Verdict, ran.file.isDurable(), "a tick", "another cut can do harm");
 }
 
 void PageCheck::checkTables()
@@ -142,10 +163,6 @@ void PageCheck::checkSubject(bool isFollowUp)
 {
     if (isFollowUp)
         expect(Rule::Subject, isSameRun(m_page.run, m_previous.run), "a follow-up", "it extended a run that was not shown");
-    if (const auto &open = m_page.openRequest, &explained = m_page.explainedRequest;
-        !open.rid.isEmpty() && !explained.rid.isEmpty())
-        expect(Rule::Subject, open.rid == explained.rid && open.client == explained.client, "the open request",
-               "another one is explained");
     static const QRegularExpression commit(R"([Aa]ttempt (\d+) committed job (\d+))");
     for (const QRegularExpressionMatch &claim : commit.globalMatch(m_page.explanation)) {
         const auto isClaimed = [&claim](const Event &event) {
@@ -159,8 +176,7 @@ void PageCheck::checkSubject(bool isFollowUp)
         expect(Rule::Subject, std::ranges::any_of(m_page.run.events, isClaimed), claim.captured(), "no event shows that");
     }
     const Experiment &ran = m_page.run.experiment, &chosen = m_page.settings;
-    if (ran.clients == 0 || m_page.showsGrid || m_page.statements.isEmpty() ||
-        std::ranges::any_of(m_page.labels, announcesPendingSettings))
+    if (ran.clients == 0 || m_page.showsGrid || m_page.isAsking || m_page.announcesPendingSettings)
         return;
     const QString state = !m_page.isLive       ? "recording"
                           : m_page.isRewound() ? "rewound run"

@@ -7,18 +7,15 @@
 namespace retrylab::consistency {
 
 enum class Rule {
-    Readable,     ///< The test understands every text that sounds like a verdict.
     Rows,         ///< Tables and counts equal the recording at that moment.
     File,         ///< The tables equal the file that the page names.
     RowTags,      ///< A row's tag is true.
-    Verdict,      ///< A statement about a run or a request is true.
-    Agreement,    ///< No two statements give different verdicts for the same subject.
+    Verdict,      ///< The headline's verdict and the rows of the trace are true.
     Harmless,     ///< A run without a fault does no harm.
-    Cause,        ///< A named cause is real.
     Marks,        ///< The outcome at a kill point equals a fresh run with the settings on screen.
     CutOutcomes,  ///< The outcomes of a power cut equal fresh runs, and never change.
     Grid,         ///< A cell of the grid of levels equals fresh runs.
-    Score,        ///< The scoreboard of traffic equals the oracle's count, and the headline repeats it.
+    Score,        ///< The scoreboard of traffic equals the oracle's count.
     Subject,      ///< The headline, the controls and the follow-ups refer to what is shown.
     Status,       ///< The status bar is true.
     Order,        ///< The rows of the trace are in the order of their events.
@@ -29,7 +26,7 @@ QString nameOf(Rule rule);
 
 struct Violation
 {
-    Rule rule = Rule::Readable;
+    Rule rule = Rule::Rows;
     QString text; ///< What the page shows.
     QString truth;
 
@@ -50,12 +47,6 @@ public:
 private:
     void expect(Rule rule, bool holds, const QString &text, const QString &truth = {});
 
-    // statementrules.cpp
-    void checkStatements();
-    void checkRewoundStatements();
-    void checkAssertion(const VisiblePage::Statement &statement, const Assertion &assertion);
-    void checkCause(const VisiblePage::Statement &statement, const Assertion &assertion);
-    void checkSummary(const QString &text, const Assertion &assertion);
     // resultrules.cpp
     void checkMarks();
     void checkCutOutcomes();
@@ -65,6 +56,7 @@ private:
     /// Whether a fresh run repeats the shown one up to the first event for which `isEnd` is true.
     bool isRepeatable(bool (*isEnd)(const Event &));
     // rules.cpp
+    void checkVerdict();
     void checkTables();
     void checkRowTag(const QString &table, const VisiblePage::Row &row);
     void checkSubject(bool isFollowUp);

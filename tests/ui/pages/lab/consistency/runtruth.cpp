@@ -369,35 +369,6 @@ Ending RunTruth::worstEnding() const
     return m_isCorrupt ? Ending::Corrupt : worst.value_or(Ending::Nothing);
 }
 
-int RunTruth::shareOf(Cause cause, const QString &request) const
-{
-    const auto overlap = [this](const StoredRow &earlier, const StoredRow &later) {
-        if (earlier.attempt < 0 || later.attempt < 0 || earlier.attempt == later.attempt) // Relays have no attempts.
-            return m_experiment.relays > 1;
-        const int end = m_attempts[earlier.attempt].last;
-        return end < 0 || m_attempts[later.attempt].first < end;
-    };
-    const int forgotten = state(request).forgotten;
-    int share = 0;
-    for (const char *name : effectTables) {
-        QList<StoredRow> earlier;
-        for (const StoredRow &row : table(name)) {
-            if (row.request != request)
-                continue;
-            const auto anyEarlier = [&earlier](auto matches) { return std::ranges::any_of(earlier, matches); };
-            const auto ridOf = [this](const StoredRow &one) { return m_attempts.value(one.attempt).rid; };
-            if (cause == Cause::Race)
-                share += anyEarlier([&](const StoredRow &other) { return overlap(other, row); });
-            else if (cause == Cause::DeletedRecord)
-                share += !earlier.isEmpty() && forgotten >= 0 && forgotten < row.event;
-            else if (cause == Cause::NewRequestId)
-                share += anyEarlier([&](const StoredRow &other) { return ridOf(other) != ridOf(row); });
-            earlier << row;
-        }
-    }
-    return share;
-}
-
 std::optional<QList<qint64>> keysInFile(const QString &file, const QString &table)
 {
     const QString connection = "consistency";

@@ -12,14 +12,6 @@ namespace retrylab::consistency {
 
 /// The test's own verdicts, from best to worst.
 enum class Ending { Once, Repaired, Nothing, Half, ReusedId, Duplicate, Lost, Corrupt };
-enum class Cause {
-    Crash,
-    Race,
-    DeletedRecord,
-    NewRequestId,
-    PowerCut,
-    Impossible, ///< Nothing that this test does could be it.
-};
 
 inline constexpr std::array effectTables{"jobs", "mails", "charges"};
 
@@ -96,8 +88,6 @@ public:
     /// It reused the key of another request, and was rejected with nothing done.
     bool isRefused(const QString &request) const;
     Ending worstEnding() const;
-    /// How many of the request's surplus effects a race, a deleted record or a new request ID can account for, at most.
-    int shareOf(Cause cause, const QString &request) const;
 
 private:
     void apply(const Event &event, int index);

@@ -6,7 +6,6 @@
 #include "ui/views/trace/tracereader.h"
 #include "views/durability/levelgridview.h"
 #include "views/explanation/headlinebar.h"
-#include "views/explanation/whypanel.h"
 #include "views/tables/rowsmodel.h"
 #include "widgets/elidedlabel.h"
 #include "window/mainwindow.h"
@@ -17,15 +16,12 @@
 #include <QRegularExpression>
 #include <QTabBar>
 #include <QTableView>
-#include <QTextEdit>
 
 #include <algorithm>
 
 namespace retrylab::consistency {
 
 namespace {
-
-using Panel = VisiblePage::Panel;
 
 template<typename T>
 QList<T *> visibleIn(const QWidget &parent, const QString &name = {})
@@ -41,43 +37,14 @@ QString textOf(const QLabel &label)
     return elided ? elided->text() : label.text();
 }
 
-/// From its number in a text, which may be empty, or else the first client that sent this ID.
-int clientOf(const QString &number, const Recording &run, const QString &rid)
+void readHeadline(const LabView &view, VisiblePage &page)
 {
-    if (!number.isEmpty())
-        return number.toInt() - 1;
-    const auto sent = std::ranges::find_if(
-        run.events, [&rid](const Event &event) { return event.kind == EventKind::RequestSent && event.request->rid == rid; });
-    return sent == run.events.end() ? -1 : sent->client;
-}
-
-/// The sentence about a cause is a statement of its own, because it may be about one request.
-void readHeadline(const QWidget &view, VisiblePage &page)
-{
-    static const QRegularExpression cause(R"(Causes?(?: for ([^\s:]+)[^:]*?(?: from (?:client|queue) (\d+))?)?: [^.]*\. ?)");
-    for (const HeadlineBar *bar : visibleIn<HeadlineBar>(view)) {
-        page.isAsking |= bar->isAsking();
-        if (bar->isAsking())
-            continue;
-        for (const QLabel *label : visibleIn<QLabel>(*bar)) {
-            page.statements.append({Panel::Headline, label->text().remove(cause), -1, label->objectName() == "headlineSign"});
-            const auto match = cause.match(label->text());
-            if (const QString rid = match.captured(1); !rid.isEmpty())
-                page.explainedRequest = {clientOf(match.captured(2), page.run, rid), rid};
-            if (match.hasMatch())
-                page.statements.append(
-                    {Panel::Headline, match.captured(), page.explainedRequest.client, false, page.explainedRequest.rid});
-        }
-    }
-}
-
-void readExplanation(const QWidget &view, VisiblePage &page)
-{
-    for (const WhyPanel *panel : visibleIn<WhyPanel>(view)) {
-        for (const QLabel *label : visibleIn<QLabel>(*panel, "whyTitle") + visibleIn<QLabel>(*panel, "verdict"))
-            page.statements.append({Panel::Explanation, label->text(), -1, label->objectName() == "verdict"});
-        page.explanation = panel->findChild<QTextEdit *>()->toPlainText();
-    }
+    const HeadlineBar &bar = view.findChild<TraceColumn *>()->headline();
+    page.isAsking = bar.isAsking();
+    page.headline = bar.isAsking() ? Headline() : bar.headline();
+    page.explanation = bar.accessibleDescription();
+    page.announcesPendingSettings = view.report().notice == LabReport::Notice::SettingsPending ||
+                                    page.headline.kind == Headline::Kind::Ask;
 }
 
 void readKillPoints(const QWidget &view, VisiblePage &page)
@@ -133,19 +100,12 @@ void readTables(const QWidget &view, VisiblePage &page)
 
 void readOverview(const TimelineView &timeline, VisiblePage &page)
 {
-    static const QRegularExpression title(R"(^((?:order|request)-[\d/]+)(?: from (?:client|queue)(?: (\d+))?)?(?:: (.*))?$)");
     for (const SceneShape &shape : timeline.overview().scene().shapes) {
         if (shape.toolTip.contains("\nrequests: ")) {
             page.score.clear(); // The baseline comes first.
             for (const QString &cell : shape.toolTip.section(u'\n', -1).split(", "))
                 page.score[cell.section(": ", 0, 0)] = cell.section(": ", 1).toInt();
         }
-        const auto match = title.match(shape.text);
-        if (!match.hasMatch() || shape.kind != SceneShape::Kind::Text || !timeline.traceView().isVisible())
-            continue;
-        page.openRequest = {clientOf(match.captured(2), page.run, match.captured(1)), match.captured(1)};
-        if (const QString state = match.captured(3); state.startsWith("×") || state == "lost" || state == "done once")
-            page.statements.append({Panel::Timeline, state, page.openRequest.client, true, page.openRequest.rid});
     }
     for (const SceneShape &cell : TraceReader(&timeline).cells())
         page.cells << cell.text;
@@ -167,9 +127,6 @@ void readOpenTab(const QWidget &view, VisiblePage &page)
         if (timeline->traceView().isVisible())
             readTrace(TraceReader(timeline), page);
     }
-    readExplanation(view, page);
-    for (const QWidget *layers : visibleIn<QWidget>(view, "layers"))
-        page.statements.append({Panel::Layers, layers->accessibleName()});
 }
 
 /// Opening a tab updates the page, so it must come after everything else has been read.
@@ -181,11 +138,9 @@ void readOtherTabs(const QWidget &view, VisiblePage &page)
             tabs->setCurrentIndex(tab);
             QCoreApplication::sendPostedEvents();
         };
-        for (const int tab : {TraceColumn::Trace, TraceColumn::Storage}) {
-            if (tab != open && tabs->isTabEnabled(tab)) {
-                show(tab);
-                readOpenTab(view, page);
-            }
+        if (open != TraceColumn::Trace) {
+            show(TraceColumn::Trace);
+            readOpenTab(view, page);
         }
         show(open);
     }
@@ -214,16 +169,8 @@ VisiblePage readPage(QWidget &window)
         page.status = textOf(*label);
     for (const QLabel *label : visibleIn<QLabel>(window, "fileStatus"))
         page.namedFile = label->accessibleName();
-    for (const QLabel *label : visibleIn<QLabel>(window))
-        page.labels << textOf(*label);
     if (!page.showsGrid)
         readOtherTabs(view, page);
-    for (VisiblePage::Statement &statement : page.statements) { // Why? is about the selected request, or else about the run.
-        if (statement.panel == Panel::Explanation && playback.selectedRequest() >= 0) {
-            statement.client = page.openRequest.client;
-            statement.order = page.openRequest.rid;
-        }
-    }
     return page;
 }
 

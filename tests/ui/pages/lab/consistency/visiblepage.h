@@ -1,6 +1,6 @@
 #pragma once
 
-#include "model/events/event.h"
+#include "narration/headline.h"
 
 #include <QMap>
 #include <QStringList>
@@ -9,21 +9,9 @@ class QWidget;
 
 namespace retrylab::consistency {
 
-/// What the page "Lab" shows, as plain data. The tabs Trace and Storage count as shown together.
+/// What the page "Lab" shows, as plain data. The trace counts as shown behind any tab.
 struct VisiblePage
 {
-    enum class Panel { Headline, Explanation, Timeline, Layers };
-    struct Statement
-    {
-        Panel panel = Panel::Headline;
-        QString text;
-        int client = -1;        ///< Whose request it is about; -1 for the whole run.
-        bool isVerdict = false; ///< It is in a place that exists to show a verdict.
-        QString order = {};     ///< Among many, the ID of the request that it is about, if it names one.
-
-        /// The others are about the run's latest state.
-        bool followsRewinding() const { return panel != Panel::Headline && panel != Panel::Explanation; }
-    };
     /// The outcome beside one kill point.
     struct KillPointMark
     {
@@ -52,12 +40,6 @@ struct VisiblePage
         int tryNo = 0;
         bool isHighlighted = false;
     };
-    /// One of several requests.
-    struct RequestName
-    {
-        int client = -1; ///< -1 if the text does not say.
-        QString rid = {};
-    };
 
     // What the page is about. The oracle starts from these.
     Experiment settings; ///< In the controls.
@@ -67,7 +49,8 @@ struct VisiblePage
     bool isIdle = true; ///< No process is working on the lab file.
 
     // What the page says.
-    QList<Statement> statements;
+    Headline headline; ///< Empty while a question is open.
+    bool announcesPendingSettings = false;
     QList<KillPointMark> marks;
     QString marksCaption;
     std::optional<int> flag; ///< The selected kill point, if the list has the steps of the shown run's design.
@@ -78,14 +61,11 @@ struct VisiblePage
     QMap<QString, QList<Row>> tables; ///< The committed rows, by table name.
     QList<TraceItem> trace;           ///< It includes the rows after the position.
     bool countsOwnRows = false;       ///< The trace leaves out the rows of other requests.
-    RequestName openRequest;          ///< In the title above the trace.
-    RequestName explainedRequest;     ///< In the headline's sentence about a cause.
-    QString explanation;              ///< The paragraphs under the trace.
+    QString explanation;              ///< The account for screen readers.
     QStringList cells;                ///< The sign of each request.
     QMap<QString, int> score;         ///< The last row of the scoreboard, by column.
     QString tablesFile, tablesSource; ///< In the heading of the tables.
     QString status, namedFile;        ///< Empty without a status bar.
-    QStringList labels;               ///< Every other text.
 
     bool isRewound() const { return position < run.events.size(); }
 };

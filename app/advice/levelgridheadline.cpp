@@ -1,4 +1,4 @@
-#include "views/durability/levelgridheadline.h"
+#include "advice/levelgridheadline.h"
 
 #include "narration/killpointresults.h"
 

@@ -1,0 +1,204 @@
+#include "narration/reason.h"
+
+#include "model/history/runfacts.h"
+#include "model/history/safety.h"
+#include "model/history/testedcauses.h"
+#include "model/history/trafficscore.h"
+#include "narration/powercuttext.h"
+
+#include <algorithm>
+
+namespace retrylab {
+
+namespace {
+
+using ReasonKind = RunReason::Kind;
+
+/// Of several, the sentence names the first.
+constexpr std::array kSafeguardsByWeight{
+    Safeguard::Kind::Deduplicated, Safeguard::Kind::KeyTaken,        Safeguard::Kind::TookOver,
+    Safeguard::Kind::FoundRecord,  Safeguard::Kind::FoundInProgress, Safeguard::Kind::SameValue,
+    Safeguard::Kind::RolledBack,   Safeguard::Kind::StayedInOutbox,  Safeguard::Kind::NothingStored};
+
+void addDistinctCauses(QList<Cause> &distinct, const QList<Cause> &causes)
+{
+    const auto key = [](const Cause &one) { return std::tuple(one.kind, one.byRelay, one.harm, one.effect); };
+    for (const Cause &cause : causes) {
+        if (std::ranges::find(distinct, key(cause), key) == distinct.end())
+            distinct << cause;
+    }
+}
+
+RunReason reasonOfCauses(const Moment &now, int request)
+{
+    RunReason reason{ReasonKind::Causes, request};
+    addDistinctCauses(reason.causes, testedCauses(now, request));
+    return reason.causes.isEmpty() ? RunReason() : reason;
+}
+
+/// While traffic runs, only its worst harm counts, because an unfinished request can look half done.
+RunReason reasonOfTrafficHarm(const Moment &now, std::optional<Verdict> harm)
+{
+    if (testedCauseCounts(now, harm).isEmpty())
+        return {};
+    RunReason reason{ReasonKind::Causes};
+    for (const RequestAssessment &request : now.assessment().requests())
+        addDistinctCauses(reason.causes, harm ? request.causesOf(*harm) : request.causes);
+    return reason;
+}
+
+RunReason reasonOfCorruption(const Moment &end)
+{
+    if (!end.cut() || end.cut()->effect() != CutEffect::Corrupt)
+        return {};
+    const auto writesDatabase = [](const QList<FileOp> &ops) { return std::ranges::any_of(ops, writesPages); };
+    const bool isBetweenSteps = end.kill() && end.kill()->op < 0;
+    return {isBetweenSteps && std::ranges::none_of(end.stepOps(), writesDatabase) ? ReasonKind::TornJournal
+                                                                                  : ReasonKind::TornWrites};
+}
+
+RunReason reasonOfSafeguards(const Moment &end, int request)
+{
+    const QList<Safeguard> safeguards = safeguardsOf(end.assessment(), request);
+    for (const Safeguard::Kind kind : kSafeguardsByWeight) {
+        if (std::ranges::count(safeguards, kind, &Safeguard::kind) > 0)
+            return {.kind = ReasonKind::Prevented, .request = request, .safeguard = kind};
+    }
+    return {};
+}
+
+/// What a client was last told, if it was a final rejection.
+ReasonKind rejectionIn(const Moment &end)
+{
+    for (const Moment::Client &client : end.clients()) {
+        if (client.reply && client.reply->kind == ReplyKind::Expired)
+            return ReasonKind::Expired;
+        if (client.reply && client.reply->kind == ReplyKind::PayloadConflict)
+            return end.assessment().of(client.by.request).isRetryRefused() ? ReasonKind::RetryRejected
+                                                                           : ReasonKind::PayloadConflict;
+    }
+    return ReasonKind::None;
+}
+
+bool hasGivenUp(const Moment &end)
+{
+    const auto isUnanswered = [](const Moment::Client &client) {
+        return client.state == Moment::Client::State::GaveUp && !client.hasResult;
+    };
+    return std::ranges::any_of(end.clients(), isUnanswered) ||
+           std::ranges::any_of(end.assessment().requests(), &RequestAssessment::hasGivenUp);
+}
+
+bool wasAlreadyDone(const Moment &end, int request)
+{
+    const RequestHistory &history = end.assessment().history(request);
+    return history.hasEarlierEffects && history.effects.isEmpty() &&
+           std::ranges::any_of(history.attempts, [](const RequestHistory::Attempt &one) { return one.check.foundResult; });
+}
+
+/// What keeps a harmless run from showing anything.
+ReasonKind obstacleIn(const Moment &end, int request)
+{
+    const Assessment &run = end.assessment();
+    const Qualifier qualifier = judgementOf(end).qualifier;
+    if (hasDelayedMessage(end))
+        return ReasonKind::MessageDelayed;
+    if (run.refunds() + run.addedCharges() > 0 && (qualifier == Qualifier::Repaired || run.verdict() == Verdict::Nothing))
+        return ReasonKind::Reconciled;
+    switch (qualifier) {
+    case Qualifier::Repaired: return ReasonKind::Restored;
+    case Qualifier::Pending: return ReasonKind::OutboxNotEmpty;
+    case Qualifier::PartlyTested: return ReasonKind::PartlyTested;
+    case Qualifier::FaultMissed: return wasAlreadyDone(end, request) ? ReasonKind::AlreadyDone : ReasonKind::FaultMissed;
+    case Qualifier::NoFault: return wasAlreadyDone(end, request) ? ReasonKind::AlreadyDone : ReasonKind::NoFault;
+    default: return ReasonKind::None;
+    }
+}
+
+/// After a later action, the cut alone no longer explains the result.
+ReasonKind effectOfHarmlessCut(const Moment &end)
+{
+    if (!end.cut() || end.cutResults().isRunExtended() || !tookEffectOnce(end.verdict()))
+        return ReasonKind::None;
+    if (hadCommittedNothingAtCut(end))
+        return ReasonKind::NothingAtStake;
+    if (end.cut()->effect() == CutEffect::WrittenBack)
+        return ReasonKind::WrittenBack;
+    if (losesRows(end.cut()->effect()))
+        return end.retriedAfterKill() ? ReasonKind::CommitRepeated : ReasonKind::None;
+    return end.experiment().file.isDurable() ? ReasonKind::Durable : ReasonKind::None;
+}
+
+bool hasRetriedInOtherScope(const Moment &end)
+{
+    return !end.experiment().sendsOrders() && end.assessment().judgedCount() > 1 &&
+           end.clients().value(0).request.scope != end.experiment().request.scope;
+}
+
+RunReason reasonOfHarmlessRun(const Moment &end, int request)
+{
+    for (const ReasonKind kind : {obstacleIn(end, request), rejectionIn(end)}) {
+        if (kind != ReasonKind::None)
+            return {kind};
+    }
+    if (hasGivenUp(end))
+        return {ReasonKind::GaveUp};
+    if (hasRetriedInOtherScope(end))
+        return {ReasonKind::OtherScope};
+    if (const ReasonKind kind = effectOfHarmlessCut(end); kind != ReasonKind::None)
+        return {kind};
+    if (end.experiment().isTraffic() && end.totals().retries > 0 && end.totals().kills == 0 && !end.hasLostPower())
+        return {ReasonKind::RetriesWithoutCrash};
+    return reasonOfSafeguards(end, request);
+}
+
+RunReason reasonOfRunningTraffic(const Moment &now)
+{
+    const TrafficScore score = scoreOf(now);
+    if (const auto harm = score.harm())
+        return reasonOfTrafficHarm(now, *harm);
+    if (score.count(RequestState::AtRisk) > 0)
+        return {ReasonKind::AtRisk};
+    if (hasGivenUp(now))
+        return {ReasonKind::GaveUp};
+    return {};
+}
+
+} // namespace
+
+int keyRequest(const Moment &moment)
+{
+    const QList<RequestCell> cells = requestCells(moment);
+    if (cells.isEmpty())
+        return -1;
+    const auto notable = std::ranges::max_element(cells, {}, &RequestCell::state);
+    for (int index = 0; index < cells.size(); ++index) { // As defaultRequest() while the run is under way.
+        if (cells[index].state == notable->state && moment.assessment().requests()[index].wasKilled)
+            return index;
+    }
+    const int hit = moment.kill() ? moment.assessment().indexOfWorker(moment.kill()->worker) : -1;
+    return hit >= 0 && cells[hit].state == notable->state ? hit : int(notable - cells.begin());
+}
+
+RunReason reasonOf(const Moment &now, int request)
+{
+    const Assessment &run = now.assessment();
+    if (run.requestCount() == 0)
+        return {};
+    if (now.verdict() == Verdict::Corrupt)
+        return reasonOfCorruption(now);
+    if (!now.hasEnded())
+        return now.experiment().isTraffic() ? reasonOfRunningTraffic(now) : RunReason();
+    if (judgementOf(now).qualifier == Qualifier::Uncertain)
+        return {ReasonKind::EarlierRows};
+    const int chosen = request >= 0 && request < run.requestCount() ? request : keyRequest(now);
+    if (!isBad(now.verdict()))
+        return reasonOfHarmlessRun(now, chosen);
+    if (now.experiment().isTraffic())
+        return reasonOfTrafficHarm(now, {});
+    const RunReason reason = reasonOfCauses(now, isBad(run.at(chosen).verdict()) ? chosen : keyRequest(now));
+    const bool hasMissedCrash = now.experiment().fault.place && !now.kill();
+    return reason.kind == ReasonKind::None && hasMissedCrash ? RunReason{ReasonKind::FaultMissed} : reason;
+}
+
+} // namespace retrylab
