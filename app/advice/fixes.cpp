@@ -4,6 +4,7 @@
 #include "course/lessons/tasks.h"
 #include "model/design/builtin.h"
 #include "model/history/runfacts.h"
+#include "model/history/testedcauses.h"
 #include "model/history/trafficscore.h"
 
 #include <algorithm>
@@ -30,6 +31,14 @@ bool showsHarm(const Moment &now)
     return now.experiment().isTraffic() && !now.hasLostPower() && scoreOf(now).harm();
 }
 
+/// Every design that corrects another survives each interleaving of two workers, so it need not repeat the one of this run.
+bool isRaceOfWorkers(const Moment &end)
+{
+    const QList<CauseCount> causes = end.hasEnded() && !hadFault(end) ? testedCauseCounts(end) : QList<CauseCount>();
+    return end.experiment().sharedRequest && causes.size() == 1 && causes.constFirst().kind == CauseKind::Race &&
+           end.experiment().relays == 1;
+}
+
 /// Adds each of the fixes once more, with this change.
 void addVariants(QList<Fix> &fixes, Fix::Change change, void (*apply)(Experiment &))
 {
@@ -49,7 +58,7 @@ void raiseLevel(Experiment &experiment)
         experiment.file.synchronous = durableLevel(experiment.file.journal);
 }
 
-QList<Fix> fixesOf(const RepeatedFaults &faults)
+QList<Fix> fixesOf(const RepeatedFaults &faults, bool isRace)
 {
     const Experiment &control = faults.experiment;
     Fix unchanged{{}, control, control};
@@ -59,6 +68,8 @@ QList<Fix> fixesOf(const RepeatedFaults &faults)
          design = correctedDesign(*design)) {
         Fix &fix = fixes.emplaceBack(unchanged);
         fix.changes << Fix::Change::Design;
+        if (isRace)
+            fix.control.reset();
         fix.experiment.design = *design;
         fix.experiment.fault.place = samePlaceIn(*design, control);
     }
@@ -94,7 +105,7 @@ QList<Fix> possibleFixes(const Timeline &run)
     QList<Fix> fixes;
     for (const RepeatedFaults &faults : waysToRepeat(run)) {
         if (isHarmful) {
-            fixes += fixesOf(faults);
+            fixes += fixesOf(faults, isRaceOfWorkers(now));
         } else { // Only then, because backoff could hide a race.
             Fix &fix = fixes.emplaceBack(Fix{{Fix::Change::Backoff}, faults.experiment, faults.experiment});
             fix.experiment.policy.backoffMs = kStormBackoffMs;

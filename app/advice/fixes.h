@@ -17,7 +17,8 @@ struct Fix
 
     QList<Change> changes;
     Experiment experiment; ///< With the changes, and with the faults of the run.
-    Experiment control;    ///< The same without the changes.
+    /// The same without the changes. There is none if the run is a race, whose interleaving only it can show.
+    std::optional<Experiment> control;
     bool operator==(const Fix &) const = default;
 };
 

@@ -40,7 +40,9 @@ void FixSearch::tryFirst()
 {
     if (m_fixes.isEmpty())
         return m_finished(std::optional<Fix>());
-    run(m_fixes.constFirst().control, [this](const Moment &control) {
+    if (!m_fixes.constFirst().control)
+        return run(m_fixes.constFirst().experiment, [this](const Moment &fixed) { judge(Moment(), fixed); });
+    run(*m_fixes.constFirst().control, [this](const Moment &control) {
         const Fix &fix = m_fixes.constFirst();
         if (isBad(control.verdict()) || fix.changes.contains(Fix::Change::Backoff))
             return run(fix.experiment, [this, control](const Moment &fixed) { judge(control, fixed); });

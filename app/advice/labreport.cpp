@@ -62,6 +62,15 @@ bool followsMessageFault(const Timeline &run)
            last.kind == EventKind::MessageHeld;
 }
 
+/// The tables still have their rows then, although the headline may call them lost.
+bool isRewoundToPowerOff(const LabState &state)
+{
+    if (!state.run.latest().cut())
+        return false;
+    const Moment shown = state.run.at(state.position);
+    return shown.hasLostPower() && !shown.cut();
+}
+
 Headline headlineOfGrid(const LabState &state)
 {
     Experiment settings = state.settings;
@@ -100,12 +109,12 @@ Notice noticeOf(const LabState &state, const Headline &headline)
     using enum Headline::Kind;
     if (state.grid || isOutdated(state))
         return Notice::None;
+    if (state.differsFromRun && !state.isCatchingUp)
+        return Notice::SettingsPending;
     if (!isAtEnd(state) && (isOfRun(state) || state.run.events().size() > 2)) // Opening a file takes two events.
-        return Notice::Rewound;
+        return isRewoundToPowerOff(state) ? Notice::BeforeRestart : Notice::Rewound;
     if (state.isCatchingUp)
         return Notice::CatchingUp;
-    if (state.differsFromRun)
-        return Notice::SettingsPending;
     const bool awaitsUser = headline.kind == Ask || (headline.kind == Progress && followsMessageFault(state.run));
     if (awaitsUser && state.isPresenting && (state.isPaused || (state.isSaved && headline.kind == Ask)))
         return Notice::AwaitsPageDown;
@@ -133,6 +142,7 @@ QString noticeText(Notice notice)
 {
     switch (notice) {
     case Notice::Rewound: return LabText::tr("Viewing an earlier point in the run.");
+    case Notice::BeforeRestart: return LabText::tr("Viewing an earlier point. The rows shown are from before the cut.");
     case Notice::CatchingUp: return LabText::tr("Repeating the run up to the chosen point…");
     case Notice::SettingsPending: return LabText::tr("The changed settings apply to the next run, not to this one.");
     case Notice::Paused: return LabText::tr("Paused.");
@@ -176,6 +186,8 @@ LabReport reportOf(const LabState &state)
         return report;
     }
     report.notice = noticeOf(state, report.headline);
+    if (report.headline.detail.isEmpty())
+        report.headline.detail = noticeText(report.notice);
     if (isAtEnd(state) && report.headline.kind == Headline::Kind::Verdict)
         report.prediction = state.prediction;
     if (maySuggest(state))
@@ -193,7 +205,8 @@ QString asideText(const LabReport &report, const Moment &end)
     const FileSettings &file = end.experiment().file;
     const QString level = QStringLiteral("journal_mode=%1, synchronous=%2.")
                               .arg(journalWord(file.journal), synchronousWord(file.synchronous));
-    return joinedSentences({report.namesLevel ? level : QString(), noticeText(report.notice)});
+    const QString notice = noticeText(report.notice);
+    return joinedSentences({report.namesLevel ? level : QString(), notice == report.headline.detail ? QString() : notice});
 }
 
 QString lessonLinkText(const LabReport &report)

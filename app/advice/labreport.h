@@ -39,8 +39,8 @@ struct LabState
 /// What the Lab says about a run.
 struct LabReport
 {
-    /// A remark about the page rather than the run.
-    enum class Notice { None, Rewound, CatchingUp, SettingsPending, Paused, AwaitsStep, AwaitsPageDown };
+    /// A remark about the page rather than the run. It takes the place of an empty sentence.
+    enum class Notice { None, Rewound, BeforeRestart, CatchingUp, SettingsPending, Paused, AwaitsStep, AwaitsPageDown };
 
     std::optional<CrashQuestion> question = {}; ///< It replaces the headline.
     Headline headline = {};
@@ -59,7 +59,7 @@ LabReport reportOf(const LabState &state);
 /// What a FixSearch should try in this state.
 QList<Fix> fixesToTry(const LabState &state);
 
-/// The notice, or whether the prediction was right, in the current language. May be empty.
+/// A notice beside the sentence, or whether the prediction was right, in the current language. May be empty.
 QString asideText(const LabReport &report, const Moment &end);
 /// "Lesson: The outbox". Empty if there is no link.
 QString lessonLinkText(const LabReport &report);

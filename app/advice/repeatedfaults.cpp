@@ -12,7 +12,8 @@ namespace {
 
 bool isScheduledFault(const Event &event)
 {
-    return (event.instead && event.instead != Choice::Kind::Arrival) || event.kind == EventKind::MessageHeld;
+    const bool isOnlyOrder = !event.instead || event.instead == Choice::Kind::Step || event.instead == Choice::Kind::Arrival;
+    return !isOnlyOrder || event.kind == EventKind::MessageHeld;
 }
 
 /// Returns false if no setting can express the fault.

@@ -130,6 +130,8 @@ QString causeClause(const QList<Cause> &causes, bool isQueue)
         consequences << consequenceOf(cause, isQueue);
     }
     consequences.removeDuplicates();
+    if (consequences.size() > 1 && std::ranges::count(causes, Verdict::Duplicate, &Cause::harm) == causes.size())
+        consequences = {CauseText::tr("the work was repeated")};
     QString premise = premises.value(0);
     for (const QString &other : premises.mid(1))
         premise = CauseText::tr("%1, and %2").arg(premise, other);

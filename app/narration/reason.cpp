@@ -57,12 +57,16 @@ RunReason reasonOfCorruption(const Moment &end)
                                                                                   : ReasonKind::TornWrites};
 }
 
-RunReason reasonOfSafeguards(const Moment &end, int request)
+RunReason reasonOfSafeguards(const Moment &end, const QList<int> &requests)
 {
-    const QList<Safeguard> safeguards = safeguardsOf(end.assessment(), request);
+    QMap<Safeguard::Kind, int> firstRequests;
+    for (const int request : requests) {
+        for (const Safeguard &safeguard : safeguardsOf(end.assessment(), request))
+            firstRequests.insert(safeguard.kind, firstRequests.value(safeguard.kind, request));
+    }
     for (const Safeguard::Kind kind : kSafeguardsByWeight) {
-        if (std::ranges::count(safeguards, kind, &Safeguard::kind) > 0)
-            return {.kind = ReasonKind::Prevented, .request = request, .safeguard = kind};
+        if (firstRequests.contains(kind))
+            return {.kind = ReasonKind::Prevented, .request = firstRequests[kind], .safeguard = kind};
     }
     return {};
 }
@@ -96,6 +100,11 @@ bool wasAlreadyDone(const Moment &end, int request)
            std::ranges::any_of(history.attempts, [](const RequestHistory::Attempt &one) { return one.check.foundResult; });
 }
 
+bool hasMissedCrash(const Moment &end)
+{
+    return end.experiment().fault.place && !end.kill();
+}
+
 /// What keeps a harmless run from showing anything.
 ReasonKind obstacleIn(const Moment &end, int request)
 {
@@ -111,7 +120,7 @@ ReasonKind obstacleIn(const Moment &end, int request)
     case Qualifier::PartlyTested: return ReasonKind::PartlyTested;
     case Qualifier::FaultMissed: return wasAlreadyDone(end, request) ? ReasonKind::AlreadyDone : ReasonKind::FaultMissed;
     case Qualifier::NoFault: return wasAlreadyDone(end, request) ? ReasonKind::AlreadyDone : ReasonKind::NoFault;
-    default: return ReasonKind::None;
+    default: return hasMissedCrash(end) ? ReasonKind::FaultMissed : ReasonKind::None;
     }
 }
 
@@ -126,7 +135,8 @@ ReasonKind effectOfHarmlessCut(const Moment &end)
         return ReasonKind::WrittenBack;
     if (losesRows(end.cut()->effect()))
         return end.retriedAfterKill() ? ReasonKind::CommitRepeated : ReasonKind::None;
-    return end.experiment().file.isDurable() ? ReasonKind::Durable : ReasonKind::None;
+    return end.cut()->effect() == CutEffect::Durable && end.experiment().file.isDurable() ? ReasonKind::Durable
+                                                                                          : ReasonKind::None;
 }
 
 bool hasRetriedInOtherScope(const Moment &end)
@@ -149,7 +159,10 @@ RunReason reasonOfHarmlessRun(const Moment &end, int request)
         return {kind};
     if (end.experiment().isTraffic() && end.totals().retries > 0 && end.totals().kills == 0 && !end.hasLostPower())
         return {ReasonKind::RetriesWithoutCrash};
-    return reasonOfSafeguards(end, request);
+    QList<int> requests{request};
+    for (int other = 0; end.experiment().isTraffic() && other < end.assessment().requestCount(); ++other)
+        requests << other;
+    return reasonOfSafeguards(end, requests);
 }
 
 RunReason reasonOfRunningTraffic(const Moment &now)
@@ -197,8 +210,7 @@ RunReason reasonOf(const Moment &now, int request)
     if (now.experiment().isTraffic())
         return reasonOfTrafficHarm(now, {});
     const RunReason reason = reasonOfCauses(now, isBad(run.at(chosen).verdict()) ? chosen : keyRequest(now));
-    const bool hasMissedCrash = now.experiment().fault.place && !now.kill();
-    return reason.kind == ReasonKind::None && hasMissedCrash ? RunReason{ReasonKind::FaultMissed} : reason;
+    return reason.kind == ReasonKind::None && hasMissedCrash(now) ? RunReason{ReasonKind::FaultMissed} : reason;
 }
 
 } // namespace retrylab

@@ -125,7 +125,7 @@ QString clauseOf(const RunReason &reason, const Moment &now)
     case Restored: return ReasonText::tr("an effect was missing until a later action restored it");
     case Expired: return ReasonText::tr("the request had no record and was too old, so the server rejected it with EXPIRED");
     case PayloadConflict:
-        return ReasonText::tr("the ID was already stored with another payload, so the answer was PAYLOAD_CONFLICT");
+        return ReasonText::tr("the ID had been stored with another payload, so the request was not taken for a retry");
     case RetryRejected: return ReasonText::tr("the retry wrote the same JSON differently, and got PAYLOAD_CONFLICT");
     case OtherScope: return ReasonText::tr("another scope makes it another request");
     case GaveUp: return gaveUpClause(now);

@@ -111,7 +111,7 @@ public:
         const bool lacksEffect = !missingEffects(evidence).isEmpty();
         if (m_cause.kind == CauseKind::PayloadNotCompared)
             add(m_cause.check, TimelineText::tr("for a different payload"));
-        else if (lacksEffect && m_cause.check > m_cause.fault)
+        else if (lacksEffect && !m_cause.byRelay && m_cause.check > m_cause.fault) // A replay is right to rely on the relay.
             add(m_cause.check, TimelineText::tr("so it looks done"));
         if (m_cause.observed < m_cause.fault)
             add(m_cause.observed, TimelineText::tr("success is reported"));
@@ -119,8 +119,9 @@ public:
             add(m_cause.observed, missingEffectWords(m_cause.effect));
         // The cause names the last replay. An earlier one made the same false promise.
         for (const RequestHistory::Attempt &attempt : m_history.attempts) {
-            if (lacksEffect && m_cause.check >= 0 && m_cause.kind != CauseKind::PayloadNotCompared && attempt.check.foundResult &&
-                attempt.check.at > m_cause.fault && attempt.check.at < m_cause.check && m_cause.fault >= 0) {
+            if (lacksEffect && !m_cause.byRelay && m_cause.check >= 0 && m_cause.kind != CauseKind::PayloadNotCompared &&
+                attempt.check.foundResult && attempt.check.at > m_cause.fault && attempt.check.at < m_cause.check &&
+                m_cause.fault >= 0) {
                 add(attempt.check.at, TimelineText::tr("so it looks done"));
                 add(attempt.repliedAt, missingEffectWords(m_cause.effect));
             }

@@ -370,6 +370,10 @@
         <source>%1, and %2</source>
         <translation>%1. 또 %2</translation>
     </message>
+    <message>
+        <source>the work was repeated</source>
+        <translation>처리가 반복됐습니다</translation>
+    </message>
 </context>
 <context>
     <name>Code</name>
@@ -4950,6 +4954,10 @@
     <message>
         <source>What is shown below is the last run. %1</source>
         <translation>아래는 지난 실행입니다. %1</translation>
+    </message>
+    <message>
+        <source>Viewing an earlier point. The rows shown are from before the cut.</source>
+        <translation>이전 시점을 보고 있습니다. 표시된 행은 전원 차단 전의 것입니다.</translation>
     </message>
 </context>
 <context>
@@ -9693,10 +9701,6 @@
         <translation>완료 기록이 없고 너무 오래된 요청이라 서버가 EXPIRED로 거절했습니다</translation>
     </message>
     <message>
-        <source>the ID was already stored with another payload, so the answer was PAYLOAD_CONFLICT</source>
-        <translation>같은 번호가 다른 내용으로 저장되어 있어 PAYLOAD_CONFLICT로 거절했습니다</translation>
-    </message>
-    <message>
         <source>another scope makes it another request</source>
         <translation>scope가 다르면 다른 요청입니다</translation>
     </message>
@@ -9772,6 +9776,10 @@
     <message>
         <source>the retry wrote the same JSON differently, and got PAYLOAD_CONFLICT</source>
         <translation>재시도가 같은 JSON을 다르게 적어 보내서 PAYLOAD_CONFLICT로 거절됐습니다</translation>
+    </message>
+    <message>
+        <source>the ID had been stored with another payload, so the request was not taken for a retry</source>
+        <translation>같은 번호가 다른 내용으로 저장되어 있어서 재시도로 보지 않았습니다</translation>
     </message>
 </context>
 <context>
@@ -15666,6 +15674,10 @@
         <source>Press %1 for %2.</source>
         <translation>%1 키: %2.</translation>
     </message>
+    <message>
+        <source>Open it on the Course page</source>
+        <translation>‘학습 과정’ 화면에서 엽니다</translation>
+    </message>
 </context>
 <context>
     <name>retrylab::HelpMenu</name>
@@ -15811,7 +15823,7 @@ MIT 라이선스로 배포합니다. Qt는 GNU LGPL 버전 3에 따라 사용합
     </message>
     <message>
         <source>the harm also happens without a crash</source>
-        <translation>강제 종료 없이도 생기는 피해</translation>
+        <translation>비정상 종료 없이도 생기는 피해</translation>
     </message>
 </context>
 <context>

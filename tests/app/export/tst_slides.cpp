@@ -125,7 +125,8 @@ private Q_SLOTS:
             supplied.scenario = QString::fromUtf16(id);
             own.answerTitle = "Mine";
             own.conclusion = "My conclusion.";
-            for (const SavedRun &step : {supplied, own, untitled}) {
+            QVERIFY(slideAnswerOf(untitled).explanation.endsWith(headlineOf(endOf(untitled.recording)).detail));
+            for (const SavedRun &step : {supplied, own}) {
                 QVERIFY2(slideAnswerOf(step).explanation.contains(conditions), qPrintable(slideAnswerOf(step).explanation));
                 QVERIFY(lectureNotes({step}, figureName).remove('\\').contains(conditions));
                 QVERIFY(lectureHandout({step}, figureName).remove('\\').contains(conditions));

@@ -164,7 +164,7 @@ private Q_SLOTS:
         QCOMPARE(causesOf(run), QStringLiteral("crash-before-record %1, race 1").arg(jobs - 2));
         const Headline headline = lastHeadline(run);
         QCOMPARE(verdictSign(*headline.verdict), QStringLiteral("×%1").arg(jobs));
-        QCOMPARE(headline.detail, "Causes: a crash between an effect and its record; a race condition.");
+        QCOMPARE(headline.reason.causes.size(), 2);
         QCOMPARE(explain(run.latest()).verdict, headline.verdict);
     }
 
@@ -182,7 +182,7 @@ private Q_SLOTS:
         for (qsizetype count = endOfExperiment; count <= run.timeline().events().size(); ++count)
             QCOMPARE(cutOutcomesOf(run.timeline().at(count)), outcomes);
         QCOMPARE(lastHeadline(run.timeline()).verdict, Judgement(Verdict::Once, Qualifier::Repaired));
-        QCOMPARE(reasonOf(run.timeline().latest()).kind, RunReason::Kind::Reconciled);
+        QCOMPARE(reasonOf(run.timeline().latest()).kind, RunReason::Kind::Restored);
     }
 
     void aLossThatIsResentByHandCountsAsRepaired()
@@ -261,7 +261,7 @@ private Q_SLOTS:
         const Cause cause = run.timeline().latest().assessment().worst().causes.constFirst();
         QCOMPARE(run.timeline().events()[cause.fault].kind, EventKind::RecordsDeleted);
         QCOMPARE(lastHeadline(run.timeline()).detail,
-                 "Cause: a deleted or expired record. Simulated power cut, DELETE with synchronous=FULL, worst of 2 outcomes.");
+                 "The record had expired or been deleted, so the job was inserted again (simulated cut; DELETE, FULL).");
         const QList<CutOutcome> outcomes = cutOutcomesOf(run.timeline().latest());
         QCOMPARE(outcomes.size(), 2);
         for (const CutOutcome &outcome : outcomes)
@@ -335,8 +335,7 @@ private Q_SLOTS:
         const Timeline &run = live.timeline();
         QCOMPARE(run.latest().assessment().refunds(), 1);
         QCOMPARE(lastHeadline(run).verdict, Judgement(Verdict::Nothing));
-        QCOMPARE(lastHeadline(run).detail,
-                 "Reconciliation had to correct the charges. The client gave up at the attempt limit (1).");
+        QCOMPARE(lastHeadline(run).detail, "Reconciliation had to correct the charges.");
     }
 
     void outcomesOfACutWithoutRecords()

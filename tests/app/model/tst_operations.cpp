@@ -81,39 +81,40 @@ private Q_SLOTS:
         const Request first = Experiment().request, invoice = changed(&Request::payload, "invoice"),
                       newId = changed(&Request::rid, "request-8"), next = changed(&Request::payload, "invoice", newId);
         row("replayed for another payload", setUp("cache-before-commit", "before-reply"), {invoice}, "once; lost",
-            "1 of 2 requests: job lost. Cause for request-7 with the payload “invoice”: a lookup that does not compare the "
-            "payload.");
+            "1 of 2 requests: job lost. For request-7 with the payload “invoice”, the lookup matched the ID without comparing "
+            "the payload, so the job is missing.");
         row("another scope", setUp("one-commit"), {changed(&Request::scope, "reader-2")}, "once; once",
             "2 requests, each done once. Another scope makes it another request.");
         row("another ID and payload", setUp("one-commit"), {next}, "once; once", "2 requests, each done once.");
         row("another ID", setUp("one-commit"), {newId}, "duplicate",
-            "1 request, 2 jobs: done twice. Cause: a retry with a new request ID.");
+            "1 request, 2 jobs: done twice. The retry had a different request ID, so the job was inserted again.");
         row("refused", setUp("one-commit"), {invoice}, "once; refused",
-            "Payload conflict: same ID, different payload. Rejected. 1 request, 1 job: done once.");
+            "Payload conflict: same ID, different payload. Rejected. The ID had been stored with another payload, so the request "
+            "was not taken for a retry.");
         row("accepted", setUp("effect-only"), {invoice}, "once, no record; reused ID accepted",
-            "1 of 2 requests: reused ID accepted. Cause for request-7 with the payload “invoice”: no check for duplicates before "
-            "the effect.");
+            "1 of 2 requests: reused ID accepted. For request-7 with the payload “invoice”, nothing checked the ID before the "
+            "effect, so a different payload was processed under the same ID.");
         row("accepted as a value", setUp("set-value"), {invoice}, "once; reused ID accepted",
-            "1 of 2 requests: reused ID accepted. Cause for request-7 with the payload “invoice”: no check for duplicates before "
-            "the effect.");
+            "1 of 2 requests: reused ID accepted. For request-7 with the payload “invoice”, nothing checked the ID before the "
+            "effect, so a different payload was processed under the same ID.");
         row("a newer value", setUp("set-value"), {next}, "once; once", "2 requests, each done once.");
         row("an older value", setUp("set-value"), {next, first}, "once; lost",
-            "1 of 2 requests: value lost to an older write. Cause for request-8: a late write of an older value.");
+            "1 of 2 requests: value lost to an older write. For request-8, an older write arrived late, so it replaced the newer "
+            "value.");
         row("a value is set back", setUp("set-value"), {next, changed(&Request::rid, "request-9")}, "once; once; once",
             "3 requests, each done once.");
         row("two harms", emailThenCharge(), {}, "duplicate + lost",
-            "1 request: email duplicated, charge lost. Causes: no check for duplicates before the effect; a crash between the "
-            "record and its effect.");
+            "1 request: email duplicated, charge lost. Nothing checked the ID before the effect, and the worker crashed after "
+            "saving the record but before the effect.");
 
         row("two duplicated effects", setUp("payment-with-key"), {newId}, "duplicate",
-            "1 request, 2 jobs, 2 charges: duplicated. Cause: a retry with a new request ID.");
+            "1 request, 2 jobs, 2 charges: duplicated. The retry had a different request ID, so the work was repeated.");
 
         Experiment unpaid = setUp("payment-with-key", "before-commit");
         unpaid.policy.tries = 1;
         row("the payment service refuses", unpaid, {invoice}, "half done; refused",
-            "Half done: a charge, but no job. Cause for request-7 with the payload “report”: a crash between an effect and its "
-            "record. PAYLOAD_CONFLICT: same ID, different payload. Rejected. Clients gave up on 1 of 2 requests at the attempt "
-            "limit (1).");
+            "Half done: a charge, but no job. For request-7 with the payload “report”, the worker crashed between an effect and "
+            "its record.");
         Experiment undone = setUp("one-commit", "before-commit");
         undone.policy.tries = 1;
         row("the key was never completed", undone, {invoice}, "not done; once",
@@ -197,7 +198,7 @@ private Q_SLOTS:
         const Timeline run = withRetries(experiment, {});
         const TrafficScore score = scoreOf(run.latest());
         QCOMPARE(QList({score.requests, score.duplicate, score.lost, score.other}), QList({3, 3, 3, 0}));
-        QCOMPARE(headlineOfEnd(run).text, "3 requests: 3 lost, 3 duplicated.");
+        QCOMPARE(headlineOfEnd(run).text, "3 requests: charge lost in 3, email duplicated in 3.");
     }
 
     void unsentEmailsArePending()
@@ -234,7 +235,8 @@ private Q_SLOTS:
             experiment.firstTryDelayMs = 1000;
             const Timeline run = withRetries(experiment, {});
             QCOMPARE(outcomeOf(run.latest()).judgement(), Judgement(Verdict::Once, Qualifier::FaultMissed));
-            QCOMPARE(headlineOfEnd(run).text, "Not tested: the attempt that crashed had skipped the work.");
+            QCOMPARE(headlineOfEnd(run).detail.section(QRegularExpression(R"( \(|\.)"), 0, 0),
+                     "The worker that crashed had skipped the work");
         }
     }
 

@@ -101,11 +101,11 @@ private Q_SLOTS:
     {
         LabTest lab;
         Experiment experiment = setUp(u"payment-no-key", QStringLiteral("before-commit"));
-        QVERIFY(lastHeadline(lab.run(experiment)).detail.contains(u"Cause: a crash"));
+        QCOMPARE(reasonOf(lab.run(experiment).latest()).causes.value(0).kind, CauseKind::CrashBeforeRecord);
         experiment.emptyFirst = false;
         const Timeline second = lab.run(experiment);
         QCOMPARE(second.latest().verdict(), Verdict::Duplicate);
-        QVERIFY(!lastHeadline(second).detail.contains(u"Cause: a crash"));
+        QCOMPARE(reason(second), RunReason::Kind::None);
     }
 
     void aReferenceNamesItsRequest()
@@ -142,7 +142,7 @@ private Q_SLOTS:
         LabTest::settle(run);
         run.reconcile();
         LabTest::settle(run);
-        QCOMPARE(reason(run.timeline()), RunReason::Kind::Restored);
+        QCOMPARE(reason(run.timeline()), RunReason::Kind::Reconciled);
         QCOMPARE(lastHeadline(run.timeline()).verdict->qualifier, Qualifier::Repaired);
         QVERIFY(lastHeadline(run.timeline()).text.contains(QStringLiteral("2 charges")));
     }
@@ -183,7 +183,7 @@ private Q_SLOTS:
     {
         LabTest lab;
         const auto blamesRace = [&lab](const Experiment &experiment) {
-            return lastHeadline(lab.run(experiment)).detail.startsWith(u"Cause: a race condition");
+            return lastHeadline(lab.run(experiment)).reason.causes.value(0).kind == CauseKind::Race;
         };
         QVERIFY(blamesRace(raceOf(setUp(u"lookup-outside-no-key"), 2)));
         QVERIFY(blamesRace(raceOf(setUp(u"effect-first"), 2)));

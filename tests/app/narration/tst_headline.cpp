@@ -105,7 +105,8 @@ private Q_SLOTS:
         experiment.script.dropsFirstReply = true;
         experiment.clients = 2;
         const Timeline run = LabTest().run(experiment);
-        QCOMPARE(headlineOf(run.latest()).detail, "Cause for request-7 from queue 1: no check for duplicates before the effect.");
+        QCOMPARE(headlineOf(run.latest()).detail,
+                 "For request-7 from queue 1, nothing checked the ID before the effect, so the job was inserted again.");
     }
 
     void aRejectionIsTheResult()
@@ -113,10 +114,10 @@ private Q_SLOTS:
         Experiment experiment = LabTest::experiment();
         experiment.script.followUps = {FollowUp::RetryWithOtherPayload};
         const Timeline conflict = LabTest().run(experiment);
-        QCOMPARE(headlineOf(conflict.latest()).whole(),
-                 "Payload conflict: same ID, different payload. Rejected. 1 request, 1 job: done once.");
+        QCOMPARE(headlineOf(conflict.latest()).whole(), "Payload conflict: same ID, different payload. Rejected. The ID had been "
+                                                        "stored with another payload, so the request was not taken for a retry.");
         const Timeline late = LabTest().run(retentionExperiment({}, {3600, 7200, Retention::Policy::Refuse}, 5000));
-        QVERIFY(headlineOf(late.latest()).detail.startsWith("EXPIRED"));
+        QCOMPARE(reasonOf(late.latest()).kind, RunReason::Kind::Expired);
     }
 
     void tellsOfManyRequests()
@@ -190,7 +191,7 @@ private Q_SLOTS:
                 said << wordsOf(*question).second;
         }
         QCOMPARE(said, QStringList{"The server crashed. The client will retry after 3 h. Records are kept for 1 h."});
-        QVERIFY(headlineOf(run.latest()).detail.startsWith("Cause: a deleted or expired record."));
+        QCOMPARE(reasonOf(run.latest()).causes.value(0).kind, CauseKind::RecordDeleted);
     }
 
     void doesNotAskWhenTheDuplicatesAreAlreadyThere()

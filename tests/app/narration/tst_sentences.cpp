@@ -314,6 +314,12 @@ private Q_SLOTS:
         QCOMPARE(LabTest().run(experiment).latest().assessment().worst().causes.value(0).kind, CauseKind::ServiceDown);
     }
 
+    SLOW void attackStatesTheAttemptsThatItSearched()
+    {
+        const QString report = retrylabRun(words("attack set-value --tries 5")).out.simplified();
+        QVERIFY2(report.contains("Attempt limit: 5. Attempt limit for message faults: 2."), qPrintable(report));
+    }
+
     SLOW void attackLeadsWithTheServiceFailure()
     {
         const QString report = retrylabRun(words("attack outbox-mark-first --service down --tries 1")).out;

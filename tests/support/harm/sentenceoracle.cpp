@@ -47,6 +47,27 @@ bool hasCountsOf(const QString &text, const ExpectedOperation &one)
     return true;
 }
 
+/// "email lost in 2, job duplicated in 3". Each operation with the harm is counted for at least one of its effects.
+bool hasCountsOfEffects(const QString &text, const ExpectedRun &run, const QString &harm)
+{
+    const bool isLoss = harm == "lost";
+    const QRegularExpression count(QString("(job|email|charge) %1 in (\\d+)").arg(isLoss ? "lost" : "duplicated"));
+    int total = 0;
+    for (const QRegularExpressionMatch &match : count.globalMatch(text)) {
+        const auto actual = std::ranges::count_if(run.operations, [&](const ExpectedOperation &one) {
+            const int jobs = isLoss ? std::ranges::min(one.jobs) : std::ranges::max(one.jobs);
+            const int copies = match.captured(1) == "job"      ? jobs
+                               : match.captured(1) == "charge" ? one.charges
+                                                               : one.emails + (isLoss ? one.unsent : 0);
+            return one.harms.contains(harm) && (isLoss ? copies == 0 : copies > 1);
+        });
+        if (match.captured(2).toInt() != actual)
+            return false;
+        total += int(actual);
+    }
+    return total >= operationsWithHarm(run, harm);
+}
+
 } // namespace
 
 bool isConsistent(const Headline &headline, const ExpectedRun &expected)
@@ -61,6 +82,11 @@ bool isConsistent(const Headline &headline, const ExpectedRun &expected)
                                        {"reused-id", "[Rr]eused ID"},
                                        {"half", "[Hh]alf done|but \\d+ records"}};
     for (const QString &harm : harmsOfRun(expected)) {
+        if (headline.text.contains(QRegularExpression("(lost|duplicated) in \\d")) && (harm == "lost" || harm == "duplicate")) {
+            if (!hasCountsOfEffects(headline.text, expected, harm))
+                return false;
+            continue;
+        }
         const QString count = judged.size() > 1 ? QString("\\b%1 [^,]*").arg(operationsWithHarm(expected, harm)) : QString();
         if (!headline.text.contains(QRegularExpression(count + u'(' + words[harm] + u')')))
             return false;

@@ -202,11 +202,6 @@ private Q_SLOTS:
         path->setSelection(0, 3);
         QVERIFY(pressCopy(path).isNull());
         QCOMPARE(copied().text(), path->text().left(3));
-        openPanel("showExplanation");
-        find<QTextEdit>("why")->selectAll();
-        QVERIFY(pressCopy(find<QTextEdit>("why")).isNull());
-        QCOMPARE(copied().text(), label("why"));
-        showLabTab(TraceColumn::Trace);
         {
             QPlainTextEdit editor("code", &m_window->view());
             editor.show();

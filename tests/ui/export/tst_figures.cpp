@@ -298,7 +298,7 @@ private Q_SLOTS:
         QCOMPARE(words.count("id"), 2); // One jobs table each. The word "jobs" also occurs in the steps.
         QCOMPARE(words.count("to worker 2"), 2);
         const QString text = words.join(u' ').simplified();
-        QVERIFY2(text.contains("1 request, 2 jobs: done twice. Cause: a crash between an effect and its record."), qPrintable(text));
+        QVERIFY2(text.contains("1 request, 2 jobs: done twice. The worker crashed after committing the job"), qPrintable(text));
         content.columns = *content.clock->divergence();
         const QStringList before = wordsOf(Figure(content, options()));
         QVERIFY(before.contains("Identical so far") && !before.contains(divergence) && !before.contains("killed"));
@@ -640,13 +640,13 @@ private Q_SLOTS:
             return ended.code == 0 ? runProgram("pdftotext", {"-layout", path, "-"}).out.simplified() : ended.errors;
         };
         const QString harm = textOfPart("effect-first", "before-insert-record");
-        QVERIFY2(harm.contains("A crash between an effect and its record Attempt 1 committed job 1."), qPrintable(harm));
+        QVERIFY2(harm.contains("What happened Attempt 1 committed job 1."), qPrintable(harm));
         QCOMPARE(harm.section("Only the rows that show the harm: ", 1),
                  "client worker database INSERT jobs job 1 without its record 1 job, 0 records killed before INSERT requests "
                  "SELECT requests no record so it looks new INSERT jobs job 2 a duplicate 2 jobs, 0 records");
 
         const QString safe = textOfPart("one-commit", "before-commit");
-        QVERIFY2(safe.contains("No effect was duplicated or lost") && !safe.contains("Only the rows") && !safe.contains("INSERT"),
+        QVERIFY2(safe.contains("rolled the job back") && !safe.contains("Only the rows") && !safe.contains("INSERT"),
                  qPrintable(safe));
     }
 

@@ -233,10 +233,8 @@ private Q_SLOTS:
     void tablesShowTheMomentAskedAbout()
     {
         const SavedRun step = *std::ranges::find(m_chapter, QString("effect-only"), &SavedRun::scenario);
-        // Beside a trace, a table has only its SQL columns.
-        for (const auto &[text, lastColumn] : {std::pair(textOf(lectureSlides({step}, Scheme::Light), 1), QString("result")),
-                                               std::pair(textOf(lectureAnswerKey({step})), QString("result(writtenby)"))})
-            QVERIFY2(text.contains("rightafterthecrash") && text.contains(lastColumn + "norows") && text.count("norows") == 1,
+        for (const QString &text : {textOf(lectureSlides({step}, Scheme::Light), 1), textOf(lectureAnswerKey({step}))})
+            QVERIFY2(text.contains("rightafterthecrash") && text.contains("resultnorows") && text.count("norows") == 1,
                      qPrintable(text));
     }
 

@@ -255,7 +255,7 @@ private Q_SLOTS:
         const Figure figure(content, options);
         auto words = TextProbe::of(figure.size(), [&figure](QPainter &painter) { figure.paint(painter); })->words();
         words.removeIf([](const TextProbe::Word &word) { return !word.text.contains(u"번째"); });
-        QCOMPARE(words.size(), 3);
+        QCOMPARE(words.size(), 2);
         QVERIFY(std::ranges::none_of(words, [](const TextProbe::Word &word) { return word.font.bold(); }));
     }
 

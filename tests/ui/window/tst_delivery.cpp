@@ -140,8 +140,8 @@ private Q_SLOTS:
         click<QPushButton>("loseMessage");
         QTRY_COMPARE(currentRow(), "client: request-7, lost in the network");
         run();
-        QCOMPARE(headline(), "Not tested: nothing crashed at the kill point.");
-        QCOMPARE(label("whyTitle"), "Not tested: nothing crashed at the kill point");
+        QCOMPARE(headline(), "Not tested: a chosen fault did not act.");
+        QCOMPARE(headlineDetail(), "Nothing crashed at the kill point.");
     }
 
     void aDelayedRequestIsPendingUntilItIsHandled()
@@ -151,11 +151,10 @@ private Q_SLOTS:
         click<QPushButton>("holdMessage");
         QTRY_COMPARE(currentRow(), "client: request-7, delayed in the network");
         run();
-        QCOMPARE(label("whyTitle"), "Not finished");
         QVERIFY2(headlineDetail().contains("A message is still delayed"), qPrintable(headlineDetail()));
         QTRY_VERIFY(find<QPushButton>("letMessageArrive")->isVisible());
         click<QPushButton>("letMessageArrive");
-        QTRY_VERIFY(label("whyTitle").isEmpty() && label("why").isEmpty());
+        QTRY_VERIFY(!headlineDetail().contains("still delayed"));
         run();
         QCOMPARE(now().verdict(), Verdict::Duplicate);
     }

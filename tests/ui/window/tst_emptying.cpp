@@ -1,8 +1,10 @@
+#include "model/experiment/clientmode.h"
 #include "support/terminal.h"
 #include "support/tools.h"
 #include "ui/window/windowtest.h"
 #include "window/messagebar.h"
 
+#include <QListWidget>
 #include <QLockFile>
 #include <QProcess>
 #include <QToolButton>
@@ -45,6 +47,30 @@ private Q_SLOTS:
     void initTestCase() { nameTheTest(); }
     void init() { prepare(); }
     void cleanup() { tidyUp(); }
+
+    void cancellingAnotherOutcomeKeepsTheSavedRun()
+    {
+        Experiment traffic = LabTest::experiment();
+        setClientsWithDefaults(traffic, 2, ClientMode::Continuous);
+        traffic.fault.place = {};
+        traffic.cutAfterRequests = 2;
+        traffic.file = {Journal::Wal, Synchronous::Normal};
+        const Timeline run = LabTest().run(traffic);
+        open();
+        fullSpeed();
+        execute(file(), kTheirs);
+        m_window->view().showSavedRun({{traffic, {}, run.events()}});
+        const Headline saved = m_window->view().report().headline;
+        auto *outcomes = m_window->view().findChild<QListWidget *>("cutOutcomes");
+        QVERIFY(outcomes->count() > 1);
+        Q_EMIT outcomes->itemActivated(outcomes->item(1));
+        answer(QMessageBox::tr("Cancel"));
+        QVERIFY(!m_window->view().playback().isLive() && m_window->view().report().headline == saved);
+        QTRY_VERIFY(outcomes->item(0)->text().startsWith("●"));
+        Q_EMIT outcomes->itemActivated(outcomes->item(1));
+        answer("Empty tables");
+        QTRY_VERIFY(m_window->view().playback().isLive() && now().experiment().cutOutcome == 1);
+    }
 
     void othersRowsAreAskedFor_data()
     {

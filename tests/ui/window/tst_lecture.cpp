@@ -96,7 +96,7 @@ private Q_SLOTS:
         QCOMPARE(headline(), said);
         QVERIFY(m_window->view().presenter().stepBack());
         QCOMPARE(headline(), said);
-        QVERIFY2(headlineDetail().startsWith("Viewing an earlier point"), qPrintable(headlineDetail()));
+        QCOMPARE(feedback(), "Viewing an earlier point in the run.");
         click<QToolButton>("closeRuns");
         QCOMPARE(m_window->view().experiment().design.id, "one-commit");
         QCOMPARE(now().experiment().design.id, "one-commit");

@@ -150,8 +150,7 @@ private Q_SLOTS:
         QCOMPARE(panel("requests")->highlightedRows().size(), 1);
         QVERIFY(!find<QTableView>("jobs")->selectionModel()->hasSelection());
         QVERIFY(column("jobs", 4).value(1).contains("client 2"));
-        QCOMPARE(label("whyTitle"), "A crash between an effect and its record");
-        QVERIFY(label("why").startsWith("Attempt 1 committed job 2."));
+        QVERIFY(account().startsWith("Attempt 1 committed job 2."));
         QVERIFY2(headlineDetail().contains("from client 2") && !headlineDetail().contains("client 3"),
                  qPrintable(headlineDetail()));
         const QList<Event> events = m_window->session().timeline().events();

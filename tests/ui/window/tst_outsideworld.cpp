@@ -40,7 +40,6 @@ private Q_SLOTS:
         QCOMPARE(column("charges", 4), (QStringList{"paid", "refunded"}));
         QCOMPARE(now().verdict(), Verdict::Once);
         QTRY_VERIFY(!find<QPushButton>("reconcile")->isEnabled());
-        QCOMPARE(label("whyTitle"), "Repaired afterwards");
         QCOMPARE(headlineDetail(), "Reconciliation had to correct the charges.");
         QCOMPARE(label("headlineSign"), "!");
         QVERIFY(!explain(now()).paragraphs.join(u' ').contains("exactly once"));

@@ -186,7 +186,7 @@ private Q_SLOTS:
         QCOMPARE(powerCut()->shown().analysis->settings, wanted);
     }
 
-    void theExplanationLinksToItsLesson()
+    void aResultLinksToItsLesson()
     {
         qputenv("XDG_DATA_HOME", m_folder->path().toUtf8()); // Lesson progress is saved there.
         openWindow({1366, 768});
@@ -200,17 +200,14 @@ private Q_SLOTS:
             press("run");
             QTRY_VERIFY(now().fold() != before);
             settle();
-            openPanel("showExplanation");
-            auto *link = m_window->view().findChild<QLabel *>("whyLesson");
-            QTRY_VERIFY(link->isVisible());
-            QTest::mouseClick(link, Qt::LeftButton, {}, {link->height(), link->height() / 2});
+            QTest::mouseClick(m_window->view().findChild<QAbstractButton *>("lessonLink"), Qt::LeftButton);
             QCOMPARE(tabs()->currentIndex(), int(MainWindow::Page::Lessons));
             QTRY_VERIFY(find<LessonPage>()->lesson());
             QTRY_COMPARE(find<LessonPage>()->lesson()->id, lesson);
         }
 
         turnTo(MainWindow::Page::Lab);
-        const auto *link = m_window->view().findChild<QLabel *>("whyLesson");
+        const auto *link = m_window->view().findChild<QAbstractButton *>("lessonLink");
         m_window->setPresenting(true);
         openPanel("showExplanation");
         const bool isExplained = m_window->view().findChild<QTextEdit *>("why")->isVisible(), isLinked = link->isVisible();

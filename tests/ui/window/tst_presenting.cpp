@@ -69,10 +69,11 @@ private Q_SLOTS:
         click<QPushButton>("predict0");
         settle();
         QCOMPARE(countsByShell(file()), "2,1");
-        QCOMPARE(conclusion(), scenario.conclusion());
+        QCOMPARE(headlineDetail(), scenario.conclusion());
+        QVERIFY(caption().isEmpty());
         QVERIFY2(feedback().startsWith("You predicted (0, 0); the result is (1, 0)."), qPrintable(feedback()));
-        QVERIFY(m_window->view().presenter().stepBack());
-        QCOMPARE(caption(), scenario.caption());
+        clickGap(0);
+        QVERIFY(headlineDetail() != scenario.conclusion());
     }
 
     void aScenarioLeavesNothingBehind()
@@ -82,7 +83,8 @@ private Q_SLOTS:
         for (const char *id : {"race", "power-cut", "expired-record", "exercise-1", "retry"}) {
             runScenario(id);
             QVERIFY(m_window->view().experiment() == findScenario(QString(id))->experiment());
-            QCOMPARE(caption(), findScenario(QString(id))->conclusion());
+            QCOMPARE(headlineDetail(), findScenario(QString(id))->conclusion());
+            QTRY_VERIFY2(find<TraceColumn>()->headline().isWhole(), id);
         }
         pickDesign("effect-only");
         QVERIFY(caption().isEmpty());

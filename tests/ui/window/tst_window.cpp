@@ -238,12 +238,11 @@ private Q_SLOTS:
         fullSpeed();
         press("run");
         QTRY_VERIFY(m_window->view().findChild<HeadlineBar *>()->isAsking());
-        QVERIFY(label("why").isEmpty() && !find<QAction>("showExplanation")->isEnabled());
+        QVERIFY(account().isEmpty() && !find<QAction>("showExplanation")->isEnabled());
         QVERIFY(!killPointOutcomes().contains("once"));
         click<QAbstractButton>("predict1");
         settle();
-        QVERIFY2(label("why").contains("rolled the job back"), qPrintable(label("why")));
-        QCOMPARE(label("whyTitle"), "No effect was duplicated or lost");
+        QVERIFY2(account().contains("rolled the job back"), qPrintable(account()));
         QCOMPARE(killPointOutcomes().value(4), "once");
     }
 

@@ -239,6 +239,8 @@ protected:
     }
     /// The line of the lab's headline that compares a prediction with the result.
     QString feedback() const { return m_window->view().findChild<QLabel *>("headlineFeedback")->text(); }
+    /// What screen readers are told about the events of the run.
+    QString account() const { return m_window->view().findChild<QWidget *>("headline")->accessibleDescription(); }
     /// The text of the headline's button, or nothing.
     QString nextStep() const
     {

@@ -35,23 +35,26 @@ CutOutcomeList::CutOutcomeList(QWidget *parent) : QWidget(parent), m_list(new QL
     for (const auto signal : {&QListWidget::itemClicked, &QListWidget::itemActivated})
         connect(m_list, signal, this, [this](const QListWidgetItem *item) { pick(m_list->row(item)); });
     hide();
+    fill();
 }
 
 void CutOutcomeList::pick(int row)
 {
     if (row == m_report.shown)
         return;
-    m_isSwitching = true;
-    m_report.shown = row;
-    fill();
+    m_picked = row;
     Q_EMIT picked(row);
 }
 
 void CutOutcomeList::setMoment(const Moment &moment)
 {
-    if (m_isSwitching && !moment.hasEnded() && !moment.error() && moment.experiment().cutOutcome == m_report.shown)
+    if (m_picked == moment.experiment().cutOutcome && !moment.hasEnded() && !moment.error()) {
+        if (std::exchange(m_report.shown, *m_picked) != *m_picked)
+            fill();
         return;
-    m_isSwitching = false;
+    }
+    if (m_picked == m_report.shown || !moment.hasEnded()) // Otherwise its run has yet to start.
+        m_picked.reset();
     m_hasSeveralRequests = moment.experiment().sendsOrders() || moment.experiment().requestsEach > 1;
     PowerCutReport report = *moment.cut();
     report.outcomes = cutOutcomesOf(moment);

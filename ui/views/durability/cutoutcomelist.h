@@ -36,7 +36,7 @@ private:
 
     QListWidget *m_list;
     PowerCutReport m_report;
-    bool m_isSwitching = false;
+    std::optional<int> m_picked; ///< Until its run has ended.
     bool m_isSteady = false, m_cutsPower = false;
     bool m_hasSeveralRequests = false; ///< Its outcomes differ mainly in how many rows are left.
 };

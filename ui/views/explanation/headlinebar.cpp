@@ -14,7 +14,6 @@
 #include <QLabel>
 #include <QPainter>
 #include <QPushButton>
-#include <QTextDocument>
 
 #include <algorithm>
 #include <utility>
@@ -349,6 +348,7 @@ void HeadlineBar::update()
     placeChoices();
     m_next->setVisible(offersNext);
     m_link->setVisible(offersLink);
+    m_link->setToolTip(tr("Open it on the Course page"));
     m_class->setText(tr("Count hands"));
     m_class->setToolTip(tr("Poll the class: click an answer once for each raised hand"));
     showVotes();
@@ -361,8 +361,7 @@ void HeadlineBar::update()
     m_feedback->setVisible(!asks && !m_feedbackText.isEmpty());
     m_adviceRow->setVisible(!asks && (m_isInColumn || offersNext || !m_feedbackText.isEmpty()));
     for (QLabel *label : {m_sign, static_cast<QLabel *>(m_text), static_cast<QLabel *>(m_detail)})
-        label->setToolTip(
-            asks || m_headline.limits.isEmpty() ? QString() : Qt::convertFromPlainText(m_headline.limits, Qt::WhiteSpaceNormal));
+        label->setToolTip(asks ? QString() : m_headline.limits);
     showVerdict();
     if (m_isCompact)
         fitToWindow();

@@ -206,11 +206,6 @@ int RowsModel::columnCount(const QModelIndex &parent) const
     return parent.isValid() ? 0 : int(m_columns.size());
 }
 
-QString RowsModel::inProgressWord()
-{
-    return tr("in progress");
-}
-
 QString RowsModel::mark(const Row &row) const
 {
     if (row.gone != Row::Gone::No)

@@ -32,7 +32,6 @@ public:
     void unmarkFreshRows();
     void retranslate();
     const ShownTable::Row &rowAt(int row) const { return m_rows[row]; }
-    static QString inProgressWord(); ///< What stands for a result that is NULL.
 
     int rowCount(const QModelIndex &parent = {}) const override;
     int columnCount(const QModelIndex &parent = {}) const override;

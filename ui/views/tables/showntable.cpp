@@ -163,7 +163,7 @@ class RequestsTable : public ShownTable
         case 0: return record.scope;
         case 1: return record.rid;
         case 2: return record.payload;
-        case 3: return record.result ? QString::number(*record.result) : RowsModel::inProgressWord();
+        case 3: return record.result ? QString::number(*record.result) : QStringLiteral("NULL");
         default: return workerText(row);
         }
     }
@@ -174,7 +174,8 @@ class RequestsTable : public ShownTable
             return {RowsModel::tr("abandoned"),
                     RowsModel::tr("result is NULL: the key is reserved, but no worker is handling the request")};
         if (!result)
-            return {{}, RowsModel::tr("result is NULL: the key is reserved, but the request has not completed")};
+            return {RowsModel::tr("in progress"),
+                    RowsModel::tr("result is NULL: the key is reserved, but the request has not completed")};
         return row.orphan ? noSuchJob(*result) : Note();
     }
     QString copiesText(int copies) const override { return RowsModel::tr("%1 records with the same key").arg(copies); }

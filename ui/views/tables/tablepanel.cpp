@@ -179,7 +179,7 @@ void TablePanel::show(const Moment &moment)
             m_columns->reserve(++column, inOneLine(text));
     }
     if (isRequests() && moment.experiment().design.steps.contains(Step::ReserveRecord))
-        m_columns->reserve(kResultColumn, RowsModel::inProgressWord());
+        m_columns->reserve(kResultColumn, QStringLiteral("NULL"));
     if (atEnd && m_model->rowCount() > before)
         m_view->scrollToBottom();
     m_followsEnd = atEnd && isAtEnd();

@@ -1,5 +1,4 @@
 #include "narration/reason.h"
-#include "narration/why.h"
 #include "support/i18n/duration.h"
 #include "support/labtest.h"
 #include "support/platform/death.h"
@@ -327,7 +326,7 @@ private Q_SLOTS:
         const Moment early = lab.run(hasty).latest();
         QCOMPARE(early.counts(), (Counts{0, 1}));
         QCOMPARE(early.verdict(), Verdict::Half);
-        QVERIFY(explain(early).paragraphs.join(u' ').contains(QStringLiteral("lease")));
+        QCOMPARE(reasonOf(early).causes.value(0).kind, CauseKind::KeyStuck);
     }
 
     /// Inside the two commits: each is whole or not there.

@@ -132,7 +132,7 @@ private Q_SLOTS:
             QCOMPARE(countsByShell(lab.file()), "1,1"); // The first file is never replaced.
             if (end.verdict() != Verdict::Corrupt)
                 QCOMPARE(countsByShell(run.file()), QStringLiteral("%1,%2").arg(end.counts().jobs).arg(end.counts().records));
-            QVERIFY(headlineOf(end).detail.contains("Simulated"));
+            QVERIFY(headlineOf(end).detail.contains("simulated", Qt::CaseInsensitive));
         }
     }
 

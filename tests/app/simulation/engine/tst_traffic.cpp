@@ -6,7 +6,7 @@
 #include "model/experiment/savedexperiment.h"
 #include "model/history/safety.h"
 #include "model/history/trafficscore.h"
-#include "narration/headlineparts.h"
+#include "narration/headline.h"
 #include "narration/powercuttext.h"
 #include "narration/prediction.h"
 #include "narration/requeststatetext.h"
@@ -171,8 +171,7 @@ private Q_SLOTS:
         Moment now(run.experiment);
         for (const Event &event : run.events) {
             now.apply(event);
-            QVERIFY(now.hasEnded() ||
-                    verdictTone(headlineOfTraffic(now).verdict.value_or(Verdict::Nothing)) != VerdictTone::Good);
+            QVERIFY(now.hasEnded() || verdictTone(headlineOf(now).verdict.value_or(Verdict::Nothing)) != VerdictTone::Good);
             const QList<RequestCell> cells = requestCells(now);
             for (int i = 0; i < cells.size(); ++i) {
                 const VerdictTone tone = stateTone(cells[i].state);
@@ -193,7 +192,8 @@ private Q_SLOTS:
         experiment.receiverRecognises = true;
         const Moment end = endOf(record(deduplicated, experiment));
         QCOMPARE(verdictTone(judgementOf(end)), VerdictTone::Good);
-        QVERIFY(headlineOf(end).detail.contains(QString("receiver discarded: %1.").arg(duplicates)));
+        QVERIFY(duplicates > 0);
+        QCOMPARE(reasonOf(end).safeguard, Safeguard::Kind::Deduplicated);
     }
 
     void aRunThatMissedAKillPointIsNotSafe()
@@ -202,7 +202,7 @@ private Q_SLOTS:
         const Moment end = endOf(record(lab, anywhere(u"one-commit", 3)));
         QVERIFY(scoreOf(end).kills > 0 && scoreOf(end).once == 3);
         QCOMPARE(verdictTone(judgementOf(end)), VerdictTone::Neutral);
-        QVERIFY(headlineOfTraffic(end).detail.contains("of 7 kill points"));
+        QVERIFY(headlineOf(end).detail.contains("of 7 kill points"));
         QCOMPARE(headlineOf(end).text, "Requests: 3. None duplicated or lost.");
         QCOMPARE(resultText({.request = {}, .topic = CrashQuestion::Topic::Outcome}, end), "once, some kill points untested");
     }
@@ -241,7 +241,7 @@ private Q_SLOTS:
         QCOMPARE(countKind(run, EventKind::ClientGaveUp), 1);
         QTEST(encodeCells(requestCells(endOf(run))), "cell");
         QTEST(scoreOf(endOf(run)).gaveUp, "gaveUp");
-        QVERIFY(headlineOfTraffic(endOf(run)).detail.contains("gave up at the attempt limit"));
+        QCOMPARE(reasonOf(endOf(run)).kind, isBad(endOf(run).verdict()) ? RunReason::Kind::Causes : RunReason::Kind::GaveUp);
     }
 
     void aFixWhoseClientsGaveUpDoesNotLookBroken()
@@ -251,8 +251,8 @@ private Q_SLOTS:
         LabTest lab;
         const Recording run = record(lab, experiment);
         const Moment end = endOf(run);
-        QCOMPARE(headlineOfTraffic(end).text, "Requests: 20. None duplicated or lost.");
-        QVERIFY(headlineOfTraffic(end).detail.startsWith(
+        QCOMPARE(headlineOf(end).text, "Requests: 20. None duplicated or lost.");
+        QVERIFY(headlineOf(end).detail.startsWith(
             QString("Clients gave up on %1 of 20 requests").arg(countKind(run, EventKind::ClientGaveUp))));
         QCOMPARE(reasonOf(end).kind, RunReason::Kind::GaveUp);
         const CrashQuestion question{.request = {}, .topic = CrashQuestion::Topic::Outcome};
@@ -341,7 +341,6 @@ private Q_SLOTS:
         const Moment end = endOf(run);
         QVERIFY(!end.error());
         QCOMPARE(scoreText(run), "12,11,1,0,0");
-        QCOMPARE(headlineOfTraffic(end).detail, "Cause: a deleted or expired record.");
         QCOMPARE(reasonOf(end).causes.value(0).kind, CauseKind::RecordDeleted);
         QVERIFY(trafficCaptions({summarizeTraffic(end)}).constFirst().settings.contains("records deleted"));
     }

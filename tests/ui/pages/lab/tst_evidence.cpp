@@ -73,9 +73,9 @@ private Q_SLOTS:
         find<QSlider>("rewind")->setValue(8);
         click<QPushButton>("resume");
         QTRY_VERIFY(!now().hasEnded() && now().eventCount() >= 8);
-        QTRY_VERIFY2(feedback().startsWith("Paused."), qPrintable(feedback()));
+        QTRY_VERIFY2(headlineDetail().startsWith("Paused."), qPrintable(headlineDetail()));
         run();
-        QVERIFY(!feedback().contains("Paused"));
+        QVERIFY(!headlineDetail().contains("Paused"));
     }
 
     void aRaceIsSearchedAndSoIsItsFix()

@@ -60,11 +60,12 @@ private Q_SLOTS:
     {
         openWindow({1366, 768});
         Experiment race = LabTest::experiment(u"effect-first");
-        setClients(race, 5, ClientMode::SameRequest);
+        setClients(race, 10, ClientMode::SameRequest);
         runInLab(race);
         m_window->view().setPresenting(true);
         find<QAction>("showExplanation")->trigger();
-        QCoreApplication::sendPostedEvents();
+        for (int pass = 0; pass < 6; ++pass) // Each level of nested layouts takes one.
+            QCoreApplication::processEvents();
         TraceView &view = reader().view();
         view.verticalScrollBar()->setValue(0);
         QVERIFY(!isWhollyInView() && view.hiddenRowsText().contains("explanation below"));

@@ -71,7 +71,6 @@ private Q_SLOTS:
         runToQuestion();
         QVERIFY(headline().contains("After the retry, how many jobs"));
         QCOMPARE(now().counts(), (Counts{1, 0})); // The run has not gone on.
-        QVERIFY(label("why").isEmpty());
         click<QPushButton>("predict1");
         settle();
         QCOMPARE(headline(), "1 request, 2 jobs: done twice.");
@@ -201,18 +200,16 @@ private Q_SLOTS:
         }
     }
 
-    void theCaptionNamesWhatRevealsTheOutcomes()
+    void aKillRevealsTheOutcomes()
     {
         openAsNew();
         fullSpeed();
         trigger("showGuarantees");
-        QTRY_COMPARE(label("outcomeCaption"), "outcomes appear after a run");
         chooseNoFailure();
         press("run");
         QTRY_VERIFY(now().assessment().requestCount() == 1 && now().hasEnded());
-        QCOMPARE(label("outcomeCaption"), "outcomes appear after a kill");
+        QCOMPARE(killPointOutcomes().join("") + label("outcomeCaption"), "");
         clickGap(4);
-        QCOMPARE(label("outcomeCaption"), "outcomes appear after a run");
         press("run");
         QTRY_COMPARE(killPointOutcomes(), QStringList({"once", "once", "duplicate", "once", "once"}));
     }
@@ -231,7 +228,7 @@ private Q_SLOTS:
         QVERIFY(playFailureUnder(FaultClass::Race));
         QTRY_COMPARE(now().verdict(), Verdict::Duplicate);
         settle();
-        QVERIFY(label("headlineDetail").startsWith("Cause: a race condition."));
+        QCOMPARE(m_window->view().report().headline.reason.causes.value(0).kind, CauseKind::Race);
         QCOMPARE(killPointOutcomes().join(QString()), QString());
         QTRY_COMPARE(nextStep(), "Fix: effect and record in one COMMIT");
     }

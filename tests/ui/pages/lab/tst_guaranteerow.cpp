@@ -84,7 +84,7 @@ private Q_SLOTS:
         run(LabTest::experiment(u"lookup-outside-no-key", "before-reply"));
         QCOMPARE(judgementOf(now()), Judgement(Verdict::Once));
         QCOMPARE(results(), "✓ Kill | ✕ Race | ✓ Reused ID | ✕ Power cut | ✕ Expiry");
-        QCOMPARE(note().text(), "Power cut: holds with EXTRA");
+        QCOMPARE(note().text(), "");
         QCOMPARE(chip(FaultClass::PowerCut).accessibleName(), "Power cut: fails (lost); holds with EXTRA.");
         QVERIFY(chip(FaultClass::Kill).accessibleDescription().contains("Not tested: a second kill, or a kill during a race."));
         QCOMPARE(chip(FaultClass::Race).accessibleName(), "Race: fails (duplicate).");

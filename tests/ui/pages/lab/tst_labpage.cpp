@@ -324,6 +324,37 @@ private Q_SLOTS:
         QVERIFY(find<Pages>()->current()->inherits("retrylab::LessonsView"));
     }
 
+    void anExampleMovesNoEntryOfItsMenu()
+    {
+        openWindow({1366, 768});
+        QMenu *examples = find<QToolButton>("scenarios")->menu();
+        const auto entries = [examples] {
+            Q_EMIT examples->aboutToShow();
+            QStringList texts;
+            for (const QAction *entry : examples->actions())
+                texts << entry->text();
+            return texts;
+        };
+        const QStringList before = entries();
+        examples->findChild<QAction *>("scenario-race")->trigger();
+        QCOMPARE(entries(), before + QStringList({"", "Restore my settings"}));
+    }
+
+    void theRecordsKeepTheirColumnsAndAreNotShortened()
+    {
+        openWindow({1366, 768});
+        const auto *requests = find<QTableView>("requests");
+        const int writer = requests->model()->columnCount() - 1, result = writer - 1;
+        QVERIFY(requests->isColumnHidden(writer));
+        runInLab(LabTest::experiment(u"in-progress-key", "before-commit"));
+        QVERIFY(requests->isColumnHidden(writer));
+        QCOMPARE(column("requests", result), QStringList{"NULL"});
+        QFont bold = requests->font();
+        bold.setBold(true);
+        for (int shown = 0; shown < writer; ++shown)
+            QTRY_VERIFY(requests->columnWidth(shown) > QFontMetrics(bold).horizontalAdvance(column("requests", shown).value(0)));
+    }
+
     void menusAreShortAndExamplesFollowTheCourse()
     {
         openWindow({1366, 768});

@@ -250,7 +250,7 @@ private Q_SLOTS:
         QTRY_VERIFY(shapeWhere(isDuplicate));
         clickShape(shapeWhere(isDuplicate));
         QTRY_VERIFY(trace().view().isVisible() && trace().captions().contains("killed"));
-        QTRY_COMPARE(label("whyTitle"), "A crash between an effect and its record");
+        QCOMPARE(m_window->view().report().headline.reason.causes.value(0).kind, CauseKind::CrashBeforeRecord);
         const QString order = now().assessment().at(m_window->view().playback().selectedRequest()).request.rid;
         showLabTab(TraceColumn::Trace);
         QVERIFY2(trace().text().contains(order + ", attempt 2"), qPrintable(trace().text()));
@@ -415,7 +415,7 @@ private Q_SLOTS:
     {
         finishScenario("retry-storm");
         QTRY_COMPARE(nextStep(), "Fix: exponential backoff");
-        QVERIFY(label("headlineDetail").endsWith("retries were sent: 160."));
+        QVERIFY(headlineDetail().contains("caused 160 retries"));
         Recording running = m_window->view().playback().recording({});
         running.events.removeLast();
         QCOMPARE(headlineOf(endOf(running)).text, "160 retries so far, and nothing duplicated or lost.");

@@ -191,7 +191,7 @@ private Q_SLOTS:
         QVERIFY(!find<WhyPanel>() && !find<QWidget>("payload") && !find<QWidget>("code"));
         for (int number = 0; number < 2; ++number) {
             run();
-            QVERIFY2(controlCount() <= 18, qPrintable(QString::number(controlCount())));
+            QVERIFY2(controlCount() <= 19, qPrintable(QString::number(controlCount())));
         }
         m_window.reset();
         openWindow({1366, 768});
@@ -199,7 +199,7 @@ private Q_SLOTS:
         chooseFailure(Fault::Kind::PowerCut);
         run();
         QTRY_VERIFY(!nextStep().isEmpty());
-        QVERIFY2(controlCount() <= 18, qPrintable(QString::number(controlCount())));
+        QVERIFY2(controlCount() <= 19, qPrintable(QString::number(controlCount())));
     }
 
     void nothingMovesOverflowsOrShrinks_data()

@@ -104,7 +104,7 @@ private Q_SLOTS:
         run();
         QCOMPARE(label("headlineText"), "1 of 2 requests: not done.");
         QVERIFY(!now().hasLostPower() && otherFaults().contains("no waiting for locks"));
-        QVERIFY2(headlineDetail().contains("The power cut did not happen."), qPrintable(headlineDetail()));
+        QCOMPARE(headlineDetail(), "Nothing crashed at the kill point.");
     }
 
     void aReplyThatCameTooLateLeavesItsRequestUnanswered()
@@ -213,14 +213,14 @@ private Q_SLOTS:
         });
         run();
         QTRY_COMPARE(nextStep(), "Fix: synchronous = FULL");
+        const auto *outcomes = find<QWidget>("cutOutcomes");
+        QTRY_COMPARE(outcomes->visibleRegion().boundingRect(), outcomes->rect());
         runBy([this] { click<QPushButton>("nextStep"); });
-        chooseIn("synchronous", "OFF"); // Only a level that is not durable has several outcomes.
-        run();
         showLabTab(TraceColumn::Storage);
         const auto isWhollyVisible = [](const QWidget *widget) {
             return widget->isVisible() && widget->visibleRegion().boundingRect() == widget->rect();
         };
-        QTRY_VERIFY(isPair() && isWhollyVisible(find<QToolButton>("addRun")) && isWhollyVisible(find<QWidget>("cutOutcomes")));
+        QTRY_VERIFY(isPair() && isWhollyVisible(find<QToolButton>("addRun")));
         QTRY_VERIFY(isWhollyVisible(m_window->view().findChild<LayersView *>()));
         click<QToolButton>("addRun");
     }

@@ -169,7 +169,7 @@ private Q_SLOTS:
         clickGap(3);
         run();
         QVERIFY(marks().isEmpty() && lab().figureContent().outcomes.isEmpty());
-        QCOMPARE(label("outcomeCaption"), "a race has no outcome per point");
+        QCOMPARE(label("outcomeCaption"), "");
         chooseClients(u"single");
         QTRY_COMPARE(marks(), ofOne);
     }
@@ -286,7 +286,7 @@ private Q_SLOTS:
         showGrid();
         QCOMPARE(headline(), text);
         QCOMPARE(headlineDetail(), detail);
-        QVERIFY(find<TableColumn>()->isVisible() && !find<QTextEdit>("why")->isVisible() && !isEnabled("retry"));
+        QVERIFY(find<TableColumn>()->isVisible() && !isEnabled("retry"));
         QVERIFY(!status().contains("synchronous"));
         const Sheet exported = m_window->view().sheets().constFirst().second;
         QCOMPARE(exported.rows.size(), 5);
@@ -428,7 +428,7 @@ private Q_SLOTS:
         QCOMPARE(headlineDetail(), "The changed settings apply to the next run, not to this one.");
         chooseFailure(Fault::Kind::PowerCut);
         lab().presenter().stepBack();
-        QCOMPARE(headlineDetail(), "Viewing an earlier point. The changed settings apply to the next run.");
+        QCOMPARE(lab().report().notice, LabReport::Notice::SettingsPending);
     }
 
     void onlyTheCopyIsCorruptAndRowsAreFromBeforeTheCut()

@@ -129,7 +129,7 @@ private Q_SLOTS:
         experiment.requestsEach = 2;
         experiment.script.followUps = {FollowUp::RetryWithOtherPayload};
         runClients(experiment, 3, ClientMode::SameRequest);
-        QVERIFY(headlineDetail().contains("2 requests"));
+        QCOMPARE(m_window->view().report().headline.reason.kind, RunReason::Kind::PayloadConflict);
         QVERIFY2(texts().contains("2 requests + 1 rejected") && texts().contains("request-7 “different”: rejected"),
                  qPrintable(texts().join(u'|')));
     }

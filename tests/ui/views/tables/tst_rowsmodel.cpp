@@ -244,7 +244,7 @@ private Q_SLOTS:
         };
         RowsModel model(RowsModel::Table::Requests);
         model.show(moment({}));
-        QCOMPARE(model.index(0, 4).data().toString(), RowsModel::inProgressWord());
+        QCOMPARE(model.index(0, 4).data().toString(), "NULL");
         QCOMPARE(model.index(0, RowsModel::MarkColumn).data().toString(), "");
         QVERIFY(!model.index(0, 0).data(RowsModel::BadRole).toBool()); // It names no job that could be missing.
         QVERIFY(model.index(0, 4).data(Qt::ToolTipRole).toString().contains("NULL"));

@@ -226,9 +226,7 @@ private Q_SLOTS:
             QCOMPARE(trace.laneTitles().filter("client"), QStringList{QString("client %1").arg(client)});
             QCOMPARE(trace.captions().contains("killed"), isHarmed);
             QCOMPARE(label("headlineText"), "1 of 3 requests: done more than once.");
-            QCOMPARE(headlineDetail(),
-                     isHarmed ? "Cause for request-7 from client 2: a crash between an effect and its record." : "");
-            QCOMPARE(label("whyTitle") == "A crash between an effect and its record", isHarmed);
+            QVERIFY(headlineDetail().startsWith("For request-7 from client 2, the worker crashed"));
         }
     }
 

@@ -50,7 +50,9 @@ void PageCheck::checkMarks()
     expect(Rule::Marks, !m_page.isAsking, "the outcomes", "a question is open");
     expect(Rule::Marks, !chosen.sharedRequest || chosen.clients == 1, "the outcomes", "the clients race");
 
-    const QList<Case> cases = killPointCases(chosen);
+    QList<Case> cases = killPointCases(chosen);
+    for (Case &one : cases)
+        one.experiment.script = chosen.script;
     expect(Rule::Marks, m_page.marks.size() == cases.size(), QString("%1 outcomes").arg(m_page.marks.size()),
            QString("the design has %1 kill points").arg(cases.size()));
     for (const VisiblePage::KillPointMark &mark : m_page.marks) {
