@@ -89,7 +89,7 @@ QJsonObject pageTraffic(const Recording &run, qsizetype askedAt, JsonPool<QStrin
                                  isTraffic ? gridCaptionsJson(shown, texts) : QJsonArray()});
         previous = current;
     }
-    QJsonObject json{{u"frames"_s, frames}, {u"note"_s, texts(trafficGridNote(run.experiment))}};
+    QJsonObject json{{u"frames"_s, frames}, {u"note"_s, texts(trafficGridNote())}};
     if (run.baseline)
         json[u"before"] = encode(run.baseline->cells);
     if (const auto runs = withBaseline(run.baseline, summarizeTraffic(now, run.events)); isTraffic && isAboutRetryTiming(runs))
@@ -103,12 +103,9 @@ QString cssClassOf(const RequestCell &cell)
     return u"cell-"_s + (cell.state == RequestState::Duplicated ? u"duplicate"_s : cssToneOf(stateTone(cell.state)));
 }
 
-QString trafficGridNote(const Experiment &experiment)
+QString trafficGridNote()
 {
-    QString note = TimelineText::tr("One cell per request.");
-    if (experiment.isTraffic() && experiment.fault.place)
-        note += u' ' + countsCaveat();
-    return note;
+    return TimelineText::tr("One cell per request.");
 }
 
 } // namespace retrylab

@@ -22,6 +22,6 @@ QJsonObject pageTraffic(const Recording &run, qsizetype askedAt, JsonPool<QStrin
 
 QString cssClassOf(const RequestCell &cell);
 /// The text that follows the legend.
-QString trafficGridNote(const Experiment &experiment);
+QString trafficGridNote();
 
 } // namespace retrylab

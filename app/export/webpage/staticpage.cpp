@@ -50,7 +50,7 @@ QByteArray staticGrids(const QList<TrafficSummary> &runs)
     html += "</div><p class=\"legend\">";
     for (const RequestCell &cell : legendCells(runs))
         html += "<span>" + staticCell(cell) + textElement("span", legendName(cell.state)) + "</span>";
-    return html + textElement("span", trafficGridNote(runs.constLast().experiment)) + "</p>\n";
+    return html + textElement("span", trafficGridNote()) + "</p>\n";
 }
 
 QByteArray staticTrace(const RunTrace &trace)

@@ -51,7 +51,7 @@ UserAction UserActionTracker::readRequest(const Event &event, const Experiment &
     const bool isAutomatic = m_backingOff.remove(event.client), wasWaiting = m_waiting.contains(event.client);
     m_waiting << event.client;
     if (event.tryNo == 1)
-        m_firstRequests[event.client] = *event.request;
+        m_firstRequests[event.client] << *event.request;
     if (event.tryNo == 1 || isAutomatic)
         return UserAction::None;
 
@@ -64,10 +64,12 @@ UserAction UserActionTracker::readRequest(const Event &event, const Experiment &
         }
         return UserAction::None;
     }
-    const Request usual = experiment.policy.asTry(m_firstRequests[event.client], event.client, event.tryNo);
-    if (!event.request->hasSameKey(usual))
-        return UserAction::RetryWithOtherId;
-    return event.request->payload == usual.payload ? UserAction::Retry : UserAction::RetryWithOtherPayload;
+    for (const Request &first : std::as_const(m_firstRequests[event.client])) {
+        const Request usual = experiment.policy.asTry(first, event.client, event.tryNo);
+        if (event.request->hasSameKey(usual))
+            return event.request->payload == usual.payload ? UserAction::Retry : UserAction::RetryWithOtherPayload;
+    }
+    return UserAction::RetryWithOtherId;
 }
 
 } // namespace retrylab

@@ -42,8 +42,8 @@ private:
 
     qsizetype m_scriptPosition = 0; ///< Counts the follow-ups that are over.
     QSet<int> m_backingOff, m_waiting;
-    QSet<int> m_retriedByScript; ///< In the current follow-up.
-    QHash<int, Request> m_firstRequests;
+    QSet<int> m_retriedByScript;                ///< In the current follow-up.
+    QHash<int, QList<Request>> m_firstRequests; ///< By client.
     bool m_hasEnded = false;
 };
 

@@ -247,8 +247,10 @@ class TestLabReport : public QObject
             return "it follows a harm, or has other settings";
         if (suggestion.kind == Suggestion::Kind::Traffic)
             return next.isTraffic() && after.isHarmless() ? "" : "the traffic does harm";
-        const bool isUnanswered = std::ranges::count(after.expected.operations, false, &ExpectedOperation::isAcknowledged) > 0;
-        return hasFaultOfClass(after, suggestion.fault) && (!after.isHarmless() || isUnanswered) ? "" : "it breaks nothing";
+        const bool isUnanswered = countOf(after.run, EventKind::ClientGaveUp) > 0;
+        return hasFaultOfClass(after, suggestion.fault) && (!after.isHarmless() || isUnanswered)
+                   ? QString()
+                   : "it breaks nothing: " + after.report.headline.whole();
     }
 
     QString problemWithReport(const Played &played)

@@ -228,6 +228,7 @@ int HeadlineBar::fitAdvice(int room)
 {
     constexpr int buttonPadding = 24, gap = 10;
     const bool isTooLong = m_next->fontMetrics().horizontalAdvance(m_nextText) + buttonPadding > room;
+    m_next->setMinimumWidth(std::min(m_next->fontMetrics().horizontalAdvance(m_nextText) + buttonPadding, room));
     m_next->setMinimumHeight(fontMetrics().height() * (isTooLong ? 3 : 2));
     m_next->setText(literalLabel(isTooLong ? inTwoLines(m_nextText) : m_nextText));
     const QSize button = m_next->isHidden() ? QSize(0, 0) : m_next->sizeHint().expandedTo(m_next->minimumSize());

@@ -224,9 +224,6 @@ QStringList TrafficGrids::notes(qsizetype requestsPerCell) const
                                           : TimelineText::tr("One cell per request.")};
     if (m_invitesClicks && isFinal() && m_runs.size() == 1)
         notes << TimelineText::tr("Click a cell to see its trace.");
-    if (const TrafficSummary &run = m_runs.constLast();
-        (run.score.hasEnded || m_expectedRequests > 0) && run.experiment.fault.place && !run.experiment.fault.cutsPower())
-        notes << countsCaveat();
     return notes;
 }
 

@@ -213,7 +213,7 @@ private Q_SLOTS:
         });
         run();
         QTRY_COMPARE(nextStep(), "Fix: synchronous = FULL");
-        const auto *outcomes = find<QWidget>("cutOutcomes");
+        const QWidget *outcomes = find<QAbstractScrollArea>("cutOutcomes")->viewport();
         QTRY_COMPARE(outcomes->visibleRegion().boundingRect(), outcomes->rect());
         runBy([this] { click<QPushButton>("nextStep"); });
         showLabTab(TraceColumn::Storage);

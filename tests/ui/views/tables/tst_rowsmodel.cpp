@@ -245,7 +245,7 @@ private Q_SLOTS:
         RowsModel model(RowsModel::Table::Requests);
         model.show(moment({}));
         QCOMPARE(model.index(0, 4).data().toString(), "NULL");
-        QCOMPARE(model.index(0, RowsModel::MarkColumn).data().toString(), "");
+        QCOMPARE(model.index(0, RowsModel::MarkColumn).data().toString(), "in progress");
         QVERIFY(!model.index(0, 0).data(RowsModel::BadRole).toBool()); // It names no job that could be missing.
         QVERIFY(model.index(0, 4).data(Qt::ToolTipRole).toString().contains("NULL"));
         QVERIFY(model.index(0, 0).data(Qt::AccessibleTextRole).toString().contains("NULL"));

@@ -24,6 +24,9 @@ void saveEvidence(const PageDriver &driver, const QList<Action> &actions, const 
         sqliteShell(session.copy().isEmpty() ? session.file() : session.copy(),
                     "SELECT 'jobs', * FROM jobs; SELECT 'requests', * FROM requests; SELECT 'outbox', * FROM outbox")
             .out};
+    const LabReport &report = dynamic_cast<MainWindow &>(driver.window()).view().report();
+    lines << QStringList{"Words:", report.headline.whole(), asideText(report, endOf(page.run)), lessonLinkText(report)}.join(
+        u' ');
     for (const Event &event : page.run.events) {
         if (event.kind != EventKind::StepReached && event.kind != EventKind::WorkerStarted)
             lines << fieldsOf(event);

@@ -85,6 +85,10 @@ bool PageDriver::dispatch(const QString &name, const QString &value)
         return false;
     if (const auto segment = QStringList{"killProcess", "cutPower", "noKillPoint"}.indexOf(name); segment >= 0)
         return setField("failure", QString::number(segment));
+    if (name == "nextStep" || name == "waitForResults")
+        waitUntil([this] { return !m_window->view().awaitsResults(); });
+    if (name == "waitForResults")
+        return true;
     if (name == "nextStep" && nextStep().contains("traffic")) // It has 10,000 requests. "clientMode" starts shorter traffic.
         return false;
     if (name == "scenario")
