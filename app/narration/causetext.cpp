@@ -20,8 +20,8 @@ QString crashBeforeRecord(const Cause &cause)
     if (cause.harm != Verdict::Duplicate)
         return CauseText::tr("the worker crashed between an effect and its record");
     switch (cause.effect) {
-    case Counted::Mails: return CauseText::tr("the worker crashed after sending the email but before saving its record");
-    case Counted::Charges: return CauseText::tr("the worker crashed after the charge but before saving its record");
+    case Counted::Mails: return CauseText::tr("the worker crashed after sending the email but before committing its record");
+    case Counted::Charges: return CauseText::tr("the worker crashed after the charge but before committing its record");
     case Counted::Jobs: break;
     }
     return CauseText::tr("the worker crashed after committing the job but before saving its record");

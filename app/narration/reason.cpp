@@ -124,13 +124,14 @@ ReasonKind obstacleIn(const Moment &end, int request)
     }
 }
 
-/// After a later action, the cut alone no longer explains the result.
 ReasonKind effectOfHarmlessCut(const Moment &end)
 {
-    if (!end.cut() || end.cutResults().isRunExtended() || !tookEffectOnce(end.verdict()))
+    if (!end.cut() || !tookEffectOnce(end.verdict()))
         return ReasonKind::None;
     if (hadCommittedNothingAtCut(end))
         return ReasonKind::NothingAtStake;
+    if (end.cutResults().isRunExtended()) // The cut alone no longer explains the result.
+        return ReasonKind::None;
     if (end.cut()->effect() == CutEffect::WrittenBack)
         return ReasonKind::WrittenBack;
     if (losesRows(end.cut()->effect()))

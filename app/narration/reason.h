@@ -51,7 +51,7 @@ struct RunReason
 /// The first that applies: why the run tested nothing, the tested cause of a harm, or what prevented a harm. The run must have
 /// ended, or be traffic. `request` is a number in the assessment, or -1 for keyRequest(); the causes in traffic are those of all.
 RunReason reasonOf(const Moment &now, int request = -1);
-/// One sentence in the current language. After a power cut, it names the journal mode and the level. Otherwise it may be empty.
+/// One sentence in the current language. After a power cut, it names the journal mode and the level. Empty for Kind::None.
 QString reasonText(const RunReason &reason, const Moment &now);
 /// The ID of the built-in lesson with the general rule, or an empty string.
 QString lessonFor(const RunReason &reason, const Moment &now);

@@ -60,7 +60,7 @@ QString lessonOfExperiment(const Moment &now)
 {
     const Experiment &experiment = now.experiment();
     const Design &design = experiment.design;
-    if (now.hasLostPower())
+    if (now.hasLostPower() && (!isBad(now.verdict()) || (now.cut() && losesRows(now.cut()->effect()))))
         return lessonOfPowerCut(experiment);
     if (design.hasOutbox())
         return u"14-outbox"_s;

@@ -4,7 +4,6 @@
 #include "model/history/moment.h"
 #include "model/history/safety.h"
 #include "narration/causetext.h"
-#include "narration/powercuttext.h"
 #include "support/i18n/language.h"
 
 #include <QCoreApplication>
@@ -199,7 +198,7 @@ QString reasonText(const RunReason &reason, const Moment &now)
         return sentence.arg(journal, level);
     QString clause = clauseOf(reason, now);
     if (clause.isEmpty())
-        return cutConditionsSentence(now);
+        return {}; // The conditions of a power cut alone would seem to be the reason.
     clause = withScope(clause, reason, now);
     //: Makes a sentence of a clause.
     const QString sentence = now.cut() ? ReasonText::tr("%1 (simulated cut; %2, %3).").arg(clause, journal, level)

@@ -150,12 +150,15 @@ private:
             m_service = isUsed ? m_changes.serviceLane(service) : m_service;
     }
 
-    /// The last row with a harmful change, or else the last that has stored something.
+    /// The last row with a harmful change, or else the last that has stored something. A restart that lost nothing has no part in
+    /// it.
     int rowOfFinalState()
     {
         for (const Change kind : {Change::Harmful, Change::Stored}) {
             for (int row = m_writer.lastRow(); row >= 0; --row) {
-                if (!m_writer.rows()[row].change.isEmpty() && m_writer.rows()[row].changeKind == kind)
+                const TraceRow &one = m_writer.rows()[row];
+                const Boxed<PowerCutReport> &cut = m_events[one.lastEvent].cut;
+                if (!one.change.isEmpty() && one.changeKind == kind && (!cut || losesRows(cut->effect())))
                     return row;
             }
         }

@@ -190,12 +190,12 @@
         <translation>효과를 낸 뒤 기록하기 전에 worker가 비정상 종료됐습니다</translation>
     </message>
     <message>
-        <source>the worker crashed after sending the email but before saving its record</source>
-        <translation>이메일을 보낸 뒤 완료 기록을 저장하기 전에 worker가 비정상 종료됐습니다</translation>
+        <source>the worker crashed after sending the email but before committing its record</source>
+        <translation>이메일을 보낸 뒤 완료 기록을 커밋하기 전에 worker가 비정상 종료됐습니다</translation>
     </message>
     <message>
-        <source>the worker crashed after the charge but before saving its record</source>
-        <translation>결제한 뒤 완료 기록을 저장하기 전에 worker가 비정상 종료됐습니다</translation>
+        <source>the worker crashed after the charge but before committing its record</source>
+        <translation>결제한 뒤 완료 기록을 커밋하기 전에 worker가 비정상 종료됐습니다</translation>
     </message>
     <message>
         <source>the worker crashed after committing the job but before saving its record</source>
@@ -9590,11 +9590,11 @@
     </message>
     <message>
         <source>a later delivery found the message ID already stored, so it inserted no job</source>
-        <translation>나중 전달이 이미 저장된 메시지 번호를 찾아서 작업을 추가하지 않았습니다</translation>
+        <translation>메시지 번호가 이미 저장되어 있어 나중 전달은 작업을 추가하지 않았습니다</translation>
     </message>
     <message>
         <source>a later attempt found the request ID already stored, so it inserted no job</source>
-        <translation>나중 시도가 이미 저장된 요청 번호를 찾아서 작업을 추가하지 않았습니다</translation>
+        <translation>요청 번호가 이미 저장되어 있어 나중 시도는 작업을 추가하지 않았습니다</translation>
     </message>
     <message>
         <source>another worker found the key in progress, so it did not start the work</source>
@@ -11787,7 +11787,7 @@
     </message>
     <message>
         <source>Next: a retry after expiry breaks it</source>
-        <translation>다음: 만료 뒤 재시도에는 실패</translation>
+        <translation>다음: 기록이 만료된 뒤의 재시도에는 실패</translation>
     </message>
     <message>
         <source>All five hold with default clients and retention: try traffic</source>
@@ -15822,8 +15822,12 @@ MIT 라이선스로 배포합니다. Qt는 GNU LGPL 버전 3에 따라 사용합
         <translation>예측 %2개 중 %1개 적중</translation>
     </message>
     <message>
-        <source>the harm also happens without a crash</source>
-        <translation>비정상 종료 없이도 생기는 피해</translation>
+        <source>the harm also happens without the cut</source>
+        <translation>전원 차단 없이도 생기는 피해</translation>
+    </message>
+    <message>
+        <source>the harm also happens without the kill</source>
+        <translation>강제 종료 없이도 생기는 피해</translation>
     </message>
 </context>
 <context>

@@ -198,9 +198,9 @@ const tests = {
         await page.press('2', '2');
         await toEnd(page);
         await page.send('Emulation.setEmulatedMedia', {media: 'print'});
-        const shown = await page.run(`['.headline', '.rail', '.trace', '.table', '.why', '#next', '#slider', '#theme']
+        const shown = await page.run(`['.headline', '.rail', '.trace', '.table', '#next', '#slider', '#theme']
             .map(part => document.querySelector(part).checkVisibility())`);
-        assert.deepStrictEqual(shown, [true, true, true, true, true, false, false, false]);
+        assert.deepStrictEqual(shown, [true, true, true, true, false, false, false]);
         return page;
     },
 };

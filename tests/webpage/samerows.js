@@ -52,7 +52,7 @@ function readPaintedTrace() {
 async function checkKeyboard(page, {rows}, where) {
     const cursor = () => page.run(`document.querySelector('.row[aria-selected=true]').id`);
     const count = selector => page.run(`document.querySelectorAll('${selector}').length`);
-    const verdict = () => page.run(`document.querySelector('.headline').textContent + document.querySelector('.why').textContent`);
+    const verdict = () => page.run(`document.querySelector('.headline').textContent`);
     const atEnd = await verdict();
     await page.click('.row');
     assert.strictEqual(await count('#jobs tbody .none'), 1, where);

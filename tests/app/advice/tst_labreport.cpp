@@ -3,12 +3,12 @@
 #include "guarantees/checkrunner.h"
 #include "model/experiment/clientmode.h"
 #include "model/history/testedcauses.h"
-#include "narration/powercuttext.h"
 #include "support/harm/causerepairs.h"
 #include "support/harm/harmoracle.h"
 #include "support/limitedeventloop.h"
 #include "support/randomruns.h"
 #include "trace/harmproof.h"
+#include "trace/runtracebuilder.h"
 
 using namespace retrylab;
 
@@ -415,6 +415,18 @@ private Q_SLOTS:
         const FileSettings off{Journal::Delete, Synchronous::Off};
         QCOMPARE(play(cutAt(u"one-commit", "before-insert-record", off)).report.headline.reason.kind, Kind::TornJournal);
         QCOMPARE(play(cutAt(u"one-commit", "after-reply", off)).report.headline.reason.kind, Kind::TornWrites);
+    }
+
+    void aCutThatLostNothingIsNotBlamed()
+    {
+        RunPlan plan = cutAt(u"payment-phases", "before-charge-with-key", {Journal::Delete, Synchronous::Extra});
+        plan.experiment.service = ServiceFate::Down;
+        const Played played = play(plan);
+        QCOMPARE(played.end().verdict(), Verdict::Half);
+        QCOMPARE(played.report.headline.detail, "");
+        QCOMPARE(played.report.lesson, "13-mail-and-payment");
+        for (const TraceRow &row : buildTrace({plan.experiment, {}, played.run.events()}, {}).rows)
+            QVERIFY2(!row.isHighlighted() || !played.run.events()[row.lastEvent].cut, qPrintable(row.text()));
     }
 
     void severalHarmsNameTheirEffects()

@@ -210,7 +210,7 @@ private Q_SLOTS:
         experiment.sharedRequest = true;
         const Headline headline = finalHeadline(LabTest().run(experiment));
         QVERIFY2(headline.whole().startsWith(
-                     "1 request, 2 emails: sent twice. The worker crashed after sending the email but before saving"),
+                     "1 request, 2 emails: sent twice. The worker crashed after sending the email but before committing"),
                  qPrintable(headline.whole()));
     }
 

@@ -402,7 +402,7 @@ private Q_SLOTS:
         click<QToolButton>("exitLecture");
         QVERIFY(isShown("tools") && isShown("slides"));
         m_window->showPage(MainWindow::Page::Lab);
-        QVERIFY(isShown("designs") && isShown("why"));
+        QVERIFY(isShown("designs") && !isShown("why"));
         key(Qt::Key_C);
         QVERIFY(!isShown("code"));
     }

@@ -440,8 +440,11 @@ void HeadlineBar::fitRow()
     auto *rows = static_cast<QVBoxLayout *>(layout());
     rows->setStretch(0, 2);
     rows->setStretch(1, m_hasChoicesBelow ? 1 : 0);
-    m_words->setStretch(0, 7);
-    m_words->setStretch(1, 5);
+    QFont smallest = m_detail->font();
+    smallest.setPixelSize(least);
+    const bool wraps = QFontMetrics(smallest).horizontalAdvance(m_detail->text()) > width();
+    m_words->setStretch(0, wraps ? 5 : 7);
+    m_words->setStretch(1, wraps ? 7 : 5);
     setChoicePixels(std::max(10, forAudience));
     m_text->setPixelRange(least, row * 2 / 5);
     m_detail->setPixelRange(least, m_question || m_isCompact ? forAudience : row * 2 / 9);

@@ -115,13 +115,13 @@ private Q_SLOTS:
         const QObject context;
         connect(&session, &LabSession::timelineGrew, &context, [&] {
             if (session.timeline().events().size() < earlier.events.size())
-                meanwhile << (session.isCatchingUp() ? headlineDetail() : "Paused");
+                meanwhile << (session.isCatchingUp() ? headlineDetail() + feedback() : "Paused");
         });
         const QSignalSpy reset(&session, &LabSession::timelineReset);
         session.resume(earlier, earlier.events.size());
         QTRY_VERIFY(!reset.isEmpty() && session.timeline().events().size() >= earlier.events.size());
         QVERIFY(!meanwhile.isEmpty() && meanwhile.mid(1).filter("Paused").isEmpty());
-        QTRY_VERIFY(headlineDetail().startsWith("Paused."));
+        QTRY_COMPARE(feedback(), "Paused."); // The sentence has the cause.
     }
 
     SLOW void actionsWaitUntilAResumedRunHasCaughtUp()

@@ -271,7 +271,7 @@ private Q_SLOTS:
         QVERIFY2(sceneText().contains("After · effect and record in one COMMIT · " + after), qPrintable(sceneText()));
     }
 
-    SLOW void aHigherLevelIsNotOfferedForTheFaultsOfADesign()
+    SLOW void aHigherLevelAloneIsNotOfferedForTheFaultsOfADesign()
     {
         setUpTraffic(u"effect-first", 60);
         pauseAfterJobs(40); // The last commit is a job without a reply, which the cut may undo without harm.
@@ -281,7 +281,7 @@ private Q_SLOTS:
         settle();
         QVERIFY(losesRows(now().cut()->effect()));
         QVERIFY(now().assessment().count(Verdict::Duplicate) > 0 && now().assessment().count(Verdict::Lost) == 0);
-        QTRY_COMPARE(nextStep(), "Fix: effect and record in one COMMIT");
+        QTRY_VERIFY(nextStep().startsWith("Fix: effect and record in one COMMIT"));
     }
 
     void aCutByHandIsRepeatedInsteadOfTheArmedOne()

@@ -157,11 +157,12 @@ void KillPointField::showOutcomes()
 
 QString KillPointField::captionOf(const KillPointResults &shown) const
 {
+    const bool cutsPower = m_settings.current().fault.cutsPower();
+    if (!m_hasCrash && !cutsPower)
+        return tr("outcome if killed there");
     if (shown.harmsWithoutKill())
-        return tr("the harm also happens without a crash");
-    if (m_settings.current().fault.cutsPower())
-        return tr("worst outcome of a run");
-    return m_hasCrash ? tr("outcome of a run") : tr("outcome if killed there");
+        return cutsPower ? tr("the harm also happens without the cut") : tr("the harm also happens without the kill");
+    return cutsPower ? tr("worst outcome of a run") : tr("outcome of a run");
 }
 
 void KillPointField::askForPrediction(int point)
