@@ -1,5 +1,7 @@
 #include "narration/causetext.h"
 
+#include "model/history/moment.h"
+
 #include <QCoreApplication>
 #include <QStringList>
 
@@ -27,8 +29,17 @@ QString crashBeforeRecord(const Cause &cause)
     return CauseText::tr("the worker crashed after committing the job but before saving its record");
 }
 
-QString premiseOfWorker(const Cause &cause, bool isQueue)
+QString removedRecord(const Moment &now)
 {
+    if (now.totals().expiries == 0)
+        return CauseText::tr("the record had been deleted");
+    return now.totals().deletions == 0 && !now.interfered() ? CauseText::tr("the record had expired")
+                                                            : CauseText::tr("the record had expired or been deleted");
+}
+
+QString premiseOfWorker(const Cause &cause, const Moment &now)
+{
+    const bool isQueue = now.experiment().design.isQueue();
     switch (cause.kind) {
     case CauseKind::NoDeduplication: return CauseText::tr("nothing checked the ID before the effect");
     case CauseKind::NoRecordStored: return CauseText::tr("the work had been committed without a record");
@@ -36,7 +47,7 @@ QString premiseOfWorker(const Cause &cause, bool isQueue)
     case CauseKind::NewRequestId:
         return isQueue ? CauseText::tr("the redelivery had a different message ID")
                        : CauseText::tr("the retry had a different request ID");
-    case CauseKind::RecordDeleted: return CauseText::tr("the record had expired or been deleted");
+    case CauseKind::RecordDeleted: return removedRecord(now);
     case CauseKind::RecordLostInPowerCut: return CauseText::tr("the effect survived the power cut but its record did not");
     case CauseKind::RecordLostInCache: return CauseText::tr("the cache restarted and lost the key");
     case CauseKind::RecordInMemory: return CauseText::tr("each worker looks for the key only in its own memory");
@@ -65,7 +76,7 @@ QString premiseOfWorker(const Cause &cause, bool isQueue)
     return {};
 }
 
-QString premiseOf(const Cause &cause, bool isQueue)
+QString premiseOf(const Cause &cause, const Moment &now)
 {
     switch (cause.byRelay ? cause.kind : CauseKind::Unknown) {
     case CauseKind::CrashBeforeRecord:
@@ -77,7 +88,7 @@ QString premiseOf(const Cause &cause, bool isQueue)
     case CauseKind::ServiceDown: return CauseText::tr("the relay marked the email as sent before sending had succeeded");
     case CauseKind::RecordLostInPowerCut: return CauseText::tr("the power cut undid the commit that marked the email as sent");
     case CauseKind::Race: return CauseText::tr("two relays picked the message before either had marked it as sent");
-    default: return premiseOfWorker(cause, isQueue);
+    default: return premiseOfWorker(cause, now);
     }
 }
 
@@ -119,15 +130,15 @@ QString consequenceOf(const Cause &cause, bool isQueue)
 
 } // namespace
 
-QString causeClause(const QList<Cause> &causes, bool isQueue)
+QString causeClause(const QList<Cause> &causes, const Moment &now)
 {
     QStringList premises, consequences;
     QList<std::pair<CauseKind, bool>> told;
     for (const Cause &cause : causes) {
         if (!told.contains(std::pair(cause.kind, cause.byRelay)))
-            premises << premiseOf(cause, isQueue);
+            premises << premiseOf(cause, now);
         told.append({cause.kind, cause.byRelay});
-        consequences << consequenceOf(cause, isQueue);
+        consequences << consequenceOf(cause, now.experiment().design.isQueue());
     }
     consequences.removeDuplicates();
     if (consequences.size() > 1 && std::ranges::count(causes, Verdict::Duplicate, &Cause::harm) == causes.size())

@@ -60,7 +60,7 @@ QString lessonOfExperiment(const Moment &now)
 {
     const Experiment &experiment = now.experiment();
     const Design &design = experiment.design;
-    if (now.hasLostPower() && (!isBad(now.verdict()) || (now.cut() && losesRows(now.cut()->effect()))))
+    if (now.hasLostPower() && (!isBad(now.verdict()) || now.verdict() == Verdict::Corrupt))
         return lessonOfPowerCut(experiment);
     if (design.hasOutbox())
         return u"14-outbox"_s;
@@ -88,8 +88,12 @@ QString lessonFor(const RunReason &reason, const Moment &now)
     case RunReason::Kind::RetryRejected: return u"02-other-payload"_s;
     case RunReason::Kind::GaveUp:
     case RunReason::Kind::RetriesWithoutCrash: return u"20b-backoff-and-jitter"_s;
-    default: return lessonOfExperiment(now);
+    default: break;
     }
+    // A cause that cannot be stated, because another fault might do the same, still points to the right lesson.
+    const QList<Cause> causes = isBad(now.verdict()) ? now.assessment().worst().causes : QList<Cause>();
+    const QString ofCause = causes.isEmpty() ? QString() : lessonOfCause(causes.constFirst(), now.experiment());
+    return ofCause.isEmpty() ? lessonOfExperiment(now) : ofCause;
 }
 
 } // namespace retrylab

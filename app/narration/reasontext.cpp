@@ -119,7 +119,7 @@ QString clauseOf(const RunReason &reason, const Moment &now)
             .arg(design.killPointCount() + design.relayKillPointCount());
     case MessageDelayed: return ReasonText::tr("a message is still delayed, so deliver it to see its effect");
     case OutboxNotEmpty: return ReasonText::tr("the relay gave up before the outbox was empty");
-    case Causes: return causeClause(reason.causes, design.isQueue());
+    case Causes: return causeClause(reason.causes, now);
     case Reconciled: return ReasonText::tr("reconciliation had to correct the charges");
     case Restored: return ReasonText::tr("an effect was missing until a later action restored it");
     case Expired: return ReasonText::tr("the request had no record and was too old, so the server rejected it with EXPIRED");

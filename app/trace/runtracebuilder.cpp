@@ -592,6 +592,8 @@ private:
             row.change = TimelineText::tr("committed");
         else if (step == Step::MarkSent)
             row.change = TimelineText::tr("marked as sent");
+        if (step == Step::MarkSent) // Its box shows no count, so no duplicate either.
+            row.changeKind = Change::Stored;
         if (m_now.hasLostPower() || plansPowerCut())
             row.detail = joinedDetails(row.detail, syncResult(event.facts->ops));
     }

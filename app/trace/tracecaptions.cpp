@@ -129,7 +129,7 @@ QString rowCountText(const Counts &rows, bool isInProgress)
     const QString counts = (rows.jobs == 1 ? TimelineText::tr("1 job") : TimelineText::tr("%1 jobs").arg(rows.jobs)) +
                            QStringLiteral(", ") +
                            (rows.records == 1 ? TimelineText::tr("1 record") : TimelineText::tr("%1 records").arg(rows.records));
-    return isInProgress ? TimelineText::tr("%1 (in progress)").arg(counts) : counts;
+    return isInProgress && rows.records == 1 ? TimelineText::tr("%1 (in progress)").arg(counts) : counts;
 }
 
 QString valueText(const QString &value)

@@ -374,6 +374,14 @@
         <source>the work was repeated</source>
         <translation>처리가 반복됐습니다</translation>
     </message>
+    <message>
+        <source>the record had been deleted</source>
+        <translation>완료 기록이 삭제된 뒤였습니다</translation>
+    </message>
+    <message>
+        <source>the record had expired</source>
+        <translation>완료 기록이 만료된 뒤였습니다</translation>
+    </message>
 </context>
 <context>
     <name>Code</name>
@@ -15822,12 +15830,12 @@ MIT 라이선스로 배포합니다. Qt는 GNU LGPL 버전 3에 따라 사용합
         <translation>예측 %2개 중 %1개 적중</translation>
     </message>
     <message>
-        <source>the harm also happens without the cut</source>
-        <translation>전원 차단 없이도 생기는 피해</translation>
+        <source>harm occurs even without the cut</source>
+        <translation>전원 차단이 없어도 피해가 생김</translation>
     </message>
     <message>
-        <source>the harm also happens without the kill</source>
-        <translation>강제 종료 없이도 생기는 피해</translation>
+        <source>harm occurs even without the kill</source>
+        <translation>강제 종료가 없어도 피해가 생김</translation>
     </message>
 </context>
 <context>

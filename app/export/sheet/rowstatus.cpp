@@ -1,5 +1,6 @@
 #include "export/sheet/rowstatus.h"
 
+#include "model/history/recordcopies.h"
 #include "model/history/moment.h"
 
 #include <numeric>
@@ -50,8 +51,9 @@ QList<RowStatus> rowStatuses(const Moment &moment, const QString &table, const R
         });
         addUncommitted(&WorkerStatus::ghostJobs);
     } else if (table == u"requests") {
-        addCommitted(moment.records(),
-                     [&](const Moment::Record &record) { return std::pair(record.row.rowid, assessment.recordsOf(record.row)); });
+        addCommitted(moment.records(), [&](const Moment::Record &record) {
+            return std::pair(record.row.rowid, copiesOfRecord(record.row, moment));
+        });
         addUncommitted(&WorkerStatus::ghostRecords);
     } else if (table == u"outbox") {
         addCommitted(moment.outbox(), single);

@@ -1,3 +1,4 @@
+#include "model/history/recordcopies.h"
 #include "advice/fixsearch.h"
 #include "advice/labreport.h"
 #include "guarantees/checkrunner.h"
@@ -83,7 +84,6 @@ class TestLabReport : public QObject
         RunPlan plan{suggestion.experiment};
         if (suggestion.kind == Suggestion::Kind::Traffic)
             plan.experiment.trafficRequests = 30;
-        plan.experiment.trafficRequests = std::min(plan.experiment.trafficRequests, FixSearch::trafficRequests);
         return play(plan);
     }
 
@@ -153,7 +153,8 @@ class TestLabReport : public QObject
     {
         const bool showsHarm = event.changes || event.outside || event.kind == EventKind::Replied;
         const auto concerns = [&](const Cause &cause) { return cause.events().contains(index) || cause.byRelay == event.relay; };
-        return causes.isEmpty() ? showsHarm : event.kind == EventKind::Replied || std::ranges::any_of(causes, concerns);
+        return causes.isEmpty() ? showsHarm
+                                : event.kind == EventKind::Replied || event.outside || std::ranges::any_of(causes, concerns);
     }
 
     QString problemWithCauses(const Played &played)
@@ -171,7 +172,7 @@ class TestLabReport : public QObject
             ++m_counts["stated causes"];
             if (const QString rest = remainder(reason.causes, cause.harm, reason.request < 0 ? nullptr : &request);
                 !rest.isEmpty())
-                return "without the stated cause: " + rest;
+                return "without the stated cause, " + idsOf(reason.causes) + ": " + rest;
         }
         for (int index = 0; index < end.assessment().requestCount(); ++index) {
             const QList<Cause> causes = testedCauses(end, index);
@@ -213,7 +214,7 @@ class TestLabReport : public QObject
         if (changesBetween(ran, fix.experiment) != fix.changes || fix.experiment.file.journal != ran.file.journal)
             return "its label does not name its changes";
         if (before.isHarmless() != fix.changes.contains(Change::Backoff) || !after.isHarmless())
-            return "it removes no harm: " + after.expected.summary();
+            return "it removes no harm: " + after.report.headline.whole();
         const auto cutsPower = [](const Played &played) { return has(played.run, &Event::powerCut); };
         const auto crashes = [](const Played &played) { return countOf(played.run, EventKind::Killed) > 0; };
         if ((cutsPower(before) && !cutsPower(after)) || (crashes(before) && !crashes(after)))
@@ -427,6 +428,17 @@ private Q_SLOTS:
         QCOMPARE(played.report.lesson, "13-mail-and-payment");
         for (const TraceRow &row : buildTrace({plan.experiment, {}, played.run.events()}, {}).rows)
             QVERIFY2(!row.isHighlighted() || !played.run.events()[row.lastEvent].cut, qPrintable(row.text()));
+    }
+
+    void recordsWithOtherIdsAreNoCopies()
+    {
+        const Played newId = play({LabTest::experiment(u"lookup-outside-no-key"), {RunPlan::Action::RetryWithNewId}});
+        QCOMPARE(newId.end().records().size(), 2);
+        QCOMPARE(copiesOfRecord(newId.end().records().constFirst().row, newId.end()), 1);
+        RunPlan race{LabTest::experiment(u"lookup-outside-no-key")};
+        setClients(race.experiment, 2, ClientMode::SameRequest);
+        const Played raced = play(race);
+        QCOMPARE(copiesOfRecord(raced.end().records().constFirst().row, raced.end()), 2);
     }
 
     void severalHarmsNameTheirEffects()

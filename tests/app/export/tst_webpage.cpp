@@ -1,4 +1,5 @@
 // Runs as a web page: the same as in the app, in a browser.
+#include "model/history/recordcopies.h"
 #include "export/lecture/scenario.h"
 #include "export/lecture/slide.h"
 #include "export/runfile/runfile.h"
@@ -39,7 +40,7 @@ QList<int> copiesIn(const Moment &moment, const QString &table)
             copies << std::max(1, moment.assessment().copiesOf(Counted::Jobs, job.origin));
     } else if (table == u"requests") {
         for (const Moment::Record &record : moment.records())
-            copies << std::max(1, int(moment.assessment().recordsOf(record.row)));
+            copies << std::max(1, int(copiesOfRecord(record.row, moment)));
     } else if (table == u"mails") {
         for (const Moment::Mail &mail : moment.mails())
             copies << std::max(1, moment.assessment().copiesOf(Counted::Mails, mail.origin));

@@ -261,7 +261,7 @@ private Q_SLOTS:
         const Cause cause = run.timeline().latest().assessment().worst().causes.constFirst();
         QCOMPARE(run.timeline().events()[cause.fault].kind, EventKind::RecordsDeleted);
         QCOMPARE(lastHeadline(run.timeline()).detail,
-                 "The record had expired or been deleted, so the job was inserted again (simulated cut; DELETE, FULL).");
+                 "The record had been deleted, so the job was inserted again (simulated cut; DELETE, FULL).");
         const QList<CutOutcome> outcomes = cutOutcomesOf(run.timeline().latest());
         QCOMPARE(outcomes.size(), 2);
         for (const CutOutcome &outcome : outcomes)

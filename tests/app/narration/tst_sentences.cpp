@@ -130,7 +130,7 @@ private Q_SLOTS:
         experiment.script.followUps = {FollowUp::DeleteRecords, FollowUp::RetryWithOtherPayload};
         const Timeline run = LabTest().run(experiment);
         QCOMPARE(finalHeadline(run).text, "1 of 2 requests: reused ID accepted.");
-        QCOMPARE(finalHeadline(run).detail, "For request-7 with the payload “different”, the record had expired or been deleted, "
+        QCOMPARE(finalHeadline(run).detail, "For request-7 with the payload “different”, the record had been deleted, "
                                             "so a different payload was processed under the same ID.");
     }
 

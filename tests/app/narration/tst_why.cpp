@@ -50,7 +50,7 @@ private Q_SLOTS:
             for (const Cause &cause :
                  {Cause{.kind = kind}, Cause{.kind = kind, .effect = Counted::Mails}, Cause{.kind = kind, .byRelay = true}}) {
                 const QString lesson = lessonFor({RunReason::Kind::Causes, 0, {cause}}, Moment());
-                QCOMPARE(isBuiltInLesson(lesson) && !causeClause({cause}, false).startsWith(u','), isTestable(kind));
+                QCOMPARE(isBuiltInLesson(lesson) && !causeClause({cause}, Moment()).startsWith(u','), isTestable(kind));
             }
         }
     }

@@ -233,10 +233,18 @@ QString idsOf(const QList<Cause> &causes)
 Moment endWithout(RunPlan plan, const QList<Cause> &causes, const Timeline &original, PlanPlayer &player)
 {
     removeIdleFaults(plan, original.events());
+    const Assessment &assessment = original.latest().assessment();
+    bool haveRelaysRaced = false;
+    for (int request = 0; request < assessment.requestCount(); ++request)
+        haveRelaysRaced |= assessment.history(request).hasRelayOverlap;
+    if (!haveRelaysRaced && plan.experiment.schedule.isEmpty())
+        plan.experiment.relays = 1;
     for (const Cause &cause : causes) {
         if (!removeCause(plan, cause, original.events()))
             qFatal("%s is stated, but cannot be removed", qPrintable(causeId(cause.kind)));
     }
+    if (plan.experiment.design != original.experiment().design) // A schedule names the steps of its own design.
+        plan.experiment.schedule.clear();
     const auto &cut = original.latest().cut();
     const auto isComparable = [&cut](CutEffect effect) {
         return effect != CutEffect::Corrupt && (!losesRows(effect) || (cut && losesRows(cut->effect())));

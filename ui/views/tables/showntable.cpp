@@ -2,6 +2,7 @@
 
 #include "model/design/request.h"
 #include "support/i18n/ordinal.h"
+#include "model/history/recordcopies.h"
 #include "views/tables/rowsmodel.h"
 
 #include <algorithm>
@@ -147,7 +148,7 @@ class RequestsTable : public ShownTable
         for (qsizetype i = from; i < moment.records().size(); ++i) {
             const Moment::Record &record = moment.records()[i];
             const RecordRow &r = record.row;
-            rows.append(rowOf(record, r.rowid, moment.assessment().recordsOf(r), cameLast(record, moment)));
+            rows.append(rowOf(record, r.rowid, copiesOfRecord(r, moment), cameLast(record, moment)));
             rows.last().orphan = r.result && knowsAllJobs && !moment.hasJob(*r.result);
             rows.last().stuck = !r.result && moment.assessment().isAbandoned(r);
             rows.last().isUndecided = (rows.last().orphan || rows.last().stuck) && moment.experiment().isTraffic() &&

@@ -202,7 +202,7 @@ private Q_SLOTS:
             runInLab(experiment);
             QCOMPARE(settledOutcomes().value(5), "lost");
             QCOMPARE(label("outcomeCaption"),
-                     service == ServiceFate::Down ? "the harm also happens without the kill" : "outcome of a run");
+                     service == ServiceFate::Down ? "harm occurs even without the kill" : "outcome of a run");
         }
     }
 

@@ -184,7 +184,7 @@ QList<std::pair<QString, Sheet>> SideBySide::sheets() const
 void SideBySide::fit()
 {
     const int line = fontMetrics().height(), whole = window()->height();
-    const int head = m_presenting ? std::clamp(whole / 8, 44, 220) : std::clamp(whole / 14, 44, 110);
+    const int head = m_presenting ? std::clamp(whole / 8, 44, 220) : std::max(std::min(whole / 14, 110), line * 4);
     const bool isStacked = width() < kMinSideBySideWidth * line && !m_presenting;
     m_runs->setDirection(isStacked ? QBoxLayout::TopToBottom : QBoxLayout::LeftToRight);
     m_back->setVisible(!m_isStep || !m_presenting);

@@ -161,7 +161,7 @@ QString KillPointField::captionOf(const KillPointResults &shown) const
     if (!m_hasCrash && !cutsPower)
         return tr("outcome if killed there");
     if (shown.harmsWithoutKill())
-        return cutsPower ? tr("the harm also happens without the cut") : tr("the harm also happens without the kill");
+        return cutsPower ? tr("harm occurs even without the cut") : tr("harm occurs even without the kill");
     return cutsPower ? tr("worst outcome of a run") : tr("outcome of a run");
 }
 
