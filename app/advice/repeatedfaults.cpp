@@ -106,7 +106,9 @@ QList<RepeatedFaults> waysToRepeat(const Timeline &run)
     if (!repeated)
         return ways;
     const FaultPlace place = repeated->fault.place;
-    ways.append({*repeated, !place.fileOp()});
+    // The file operations of a new write-ahead log differ from those of a used one, so a trial would not predict the Lab's run.
+    if (!place.fileOp() || settings.file.journal != Journal::Wal)
+        ways.append({*repeated, !place.fileOp()});
     if (const auto step = place.step(); step && place.fileOp()) { // Another design or level has other file operations.
         for (const int nearby : {*step + 1, *step}) {
             Experiment &moved = ways.emplaceBack(RepeatedFaults{*repeated, true}).experiment;

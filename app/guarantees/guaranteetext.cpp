@@ -246,7 +246,7 @@ QString uncoveredFaultsText(const Moment &run)
         faults << GuaranteeText::tr("a changed request ID");
     if (experiment.policy.retryAs == RetryAs::OtherOrder)
         faults << GuaranteeText::tr("reordered JSON fields");
-    if (experiment.service != ServiceFate::Up && run.reachesOutside())
+    if (run.totals().failedCalls + run.totals().serviceCrashes > 0)
         faults << GuaranteeText::tr("a failing service");
     return faults.isEmpty() ? QString() : GuaranteeText::tr("Not covered: %1").arg(faults.join(u", "));
 }

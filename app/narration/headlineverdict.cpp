@@ -183,7 +183,7 @@ QString verdictText(const Moment &end, const Judgement &judgement)
     if (judgement.qualifier == Qualifier::Uncertain)
         return HeadlineText::tr("No verdict: an earlier run left matching rows.");
     if (judgement.qualifier == Qualifier::FaultMissed)
-        return HeadlineText::tr("Not tested: a chosen fault did not act.");
+        return HeadlineText::tr("Not tested.");
     if (isBad(judgement.verdict))
         return outcomeText(end, judgement);
     if (judgement.qualifier != Qualifier::Repaired && std::ranges::any_of(end.clients(), wasJustRefused))

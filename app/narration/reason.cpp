@@ -140,6 +140,13 @@ ReasonKind effectOfHarmlessCut(const Moment &end)
                                                                                           : ReasonKind::None;
 }
 
+/// Whether the effect was repeated harmlessly, which no synchronous level can take credit for.
+bool worksWithoutDurability(const RunReason &reason)
+{
+    return reason.kind == ReasonKind::Prevented &&
+           (reason.safeguard == Safeguard::Kind::Deduplicated || reason.safeguard == Safeguard::Kind::SameValue);
+}
+
 bool hasRetriedInOtherScope(const Moment &end)
 {
     return !end.experiment().sendsOrders() && end.assessment().judgedCount() > 1 &&
@@ -156,14 +163,18 @@ RunReason reasonOfHarmlessRun(const Moment &end, int request)
         return {ReasonKind::GaveUp};
     if (hasRetriedInOtherScope(end))
         return {ReasonKind::OtherScope};
-    if (const ReasonKind kind = effectOfHarmlessCut(end); kind != ReasonKind::None)
-        return {kind};
-    if (end.experiment().isTraffic() && end.totals().retries > 0 && end.totals().kills == 0 && !end.hasLostPower())
-        return {ReasonKind::RetriesWithoutCrash};
     QList<int> requests{request};
     for (int other = 0; end.experiment().isTraffic() && other < end.assessment().requestCount(); ++other)
         requests << other;
-    return reasonOfSafeguards(end, requests);
+    const RunReason prevention = reasonOfSafeguards(end, requests);
+    const ReasonKind effectOfCut = effectOfHarmlessCut(end);
+    if (effectOfCut == ReasonKind::Durable && worksWithoutDurability(prevention))
+        return prevention;
+    if (effectOfCut != ReasonKind::None)
+        return {effectOfCut};
+    if (end.experiment().isTraffic() && end.totals().retries > 0 && end.totals().kills == 0 && !end.hasLostPower())
+        return {ReasonKind::RetriesWithoutCrash};
+    return prevention;
 }
 
 RunReason reasonOfRunningTraffic(const Moment &now)

@@ -100,7 +100,7 @@ QString missedFaultClause(const Moment &now)
     case MissedFault::KillPoint:
     case MissedFault::None: break;
     }
-    return now.totals().killsAfterSkipping > 0 ? ReasonText::tr("the worker that crashed had skipped the work")
+    return now.totals().killsAfterSkipping > 0 ? ReasonText::tr("the worker at the kill point had skipped the work")
                                                : ReasonText::tr("nothing crashed at the kill point");
 }
 
@@ -145,8 +145,8 @@ QString lostCommitSentence(const Moment &now)
     switch (now.cut()->effect()) {
     case CutEffect::RolledBack:
         return now.experiment().file.journal == Journal::Delete
-                   ? ReasonText::tr("In %1 mode, %2 does not fsync the journal’s deletion, so the simulated cut brought it back "
-                                    "and undid the commit.")
+                   ? ReasonText::tr("In %1 mode, %2 does not fsync the journal’s deletion, so the journal came back after the "
+                                    "simulated cut and undid the commit.")
                    : ReasonText::tr("In %1 mode at %2, the journal was still valid after the simulated cut, so SQLite undid "
                                     "the commit.");
     case CutEffect::NotWritten:

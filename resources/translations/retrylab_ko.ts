@@ -4802,8 +4802,8 @@
         <translation>다른 프로그램이 파일을 바꿨고, 그 변경도 함께 집계됩니다.</translation>
     </message>
     <message>
-        <source>Not tested: a chosen fault did not act.</source>
-        <translation>테스트되지 않음: 선택한 장애가 작용하지 않았습니다.</translation>
+        <source>Not tested.</source>
+        <translation>테스트되지 않았습니다.</translation>
     </message>
 </context>
 <context>
@@ -9665,8 +9665,8 @@
         <translation>실패한 외부 호출이 없습니다</translation>
     </message>
     <message>
-        <source>the worker that crashed had skipped the work</source>
-        <translation>비정상 종료된 worker는 처리를 건너뛴 상태였습니다</translation>
+        <source>the worker at the kill point had skipped the work</source>
+        <translation>종료 지점에 도달한 worker는 처리를 건너뛴 상태였습니다</translation>
     </message>
     <message>
         <source>nothing crashed at the kill point</source>
@@ -9733,7 +9733,7 @@
         <translation>비정상 종료된 worker가 없는데도 재시도가 %L1번 있었습니다</translation>
     </message>
     <message>
-        <source>In %1 mode, %2 does not fsync the journal’s deletion, so the simulated cut brought it back and undid the commit.</source>
+        <source>In %1 mode, %2 does not fsync the journal’s deletion, so the journal came back after the simulated cut and undid the commit.</source>
         <translation>%1 모드의 %2 수준은 저널 삭제를 fsync하지 않아서, 전원 차단(시뮬레이션) 뒤 저널이 되살아나 커밋이 취소됐습니다.</translation>
     </message>
     <message>

@@ -288,6 +288,12 @@ bool removesHarms(const Moment &moment, const QList<int> &requests, const QList<
         return false;
     if (std::ranges::any_of(causes, [&moment](const CauseCount &one) { return namesAbsentRecord(one, moment.experiment()); }))
         return false;
+    const auto isHalfDoneTwice = [&moment](int request) { // A race stored the second record, whatever else went wrong.
+        const RequestAssessment own = moment.assessment().at(request);
+        return own.harms().contains(Verdict::Half) && own.evidence.records > 1;
+    };
+    if (!moment.experiment().design.recordKey && std::ranges::any_of(requests, isHalfDoneTwice))
+        return false;
     Hazards hazards = hazardsOfRun(moment, requests);
     hazards.attemptsAtCut = attemptsAtCut(moment, requests);
     if (otherOutcome)

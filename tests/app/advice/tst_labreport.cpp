@@ -319,7 +319,10 @@ private Q_SLOTS:
     SLOW void everyStatementAndSuggestionIsTrue()
     {
         QStringList problems;
-        for (int seed = qEnvironmentVariableIntValue("RETRYLAB_FIRST_SEED"); seed < seedCount(200); ++seed) {
+        QList<int> seeds{1837, 4090}; // Rare cases: a kill inside a commit in WAL mode, and a race that stores two records.
+        for (int seed = qEnvironmentVariableIntValue("RETRYLAB_FIRST_SEED"); seed < seedCount(200); ++seed)
+            seeds << seed;
+        for (const int seed : seeds) {
             RunPlan plan = drawRunPlan(seed);
             if (seed % 7 == 0) // Only this level can corrupt the file.
                 plan.experiment.file.synchronous = Synchronous::Off;

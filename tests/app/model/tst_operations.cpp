@@ -236,7 +236,7 @@ private Q_SLOTS:
             const Timeline run = withRetries(experiment, {});
             QCOMPARE(outcomeOf(run.latest()).judgement(), Judgement(Verdict::Once, Qualifier::FaultMissed));
             QCOMPARE(headlineOfEnd(run).detail.section(QRegularExpression(R"( \(|\.)"), 0, 0),
-                     "The worker that crashed had skipped the work");
+                     "The worker at the kill point had skipped the work");
         }
     }
 

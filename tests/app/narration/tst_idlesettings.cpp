@@ -110,7 +110,7 @@ private Q_SLOTS:
         experiment.fatefulCall = 5;
         const Moment end = LabTest().run(experiment).latest();
         QCOMPARE(end.totals().kills, 1);
-        QCOMPARE(headlineOf(end).whole(), "Not tested: a chosen fault did not act. No call to the service failed.");
+        QCOMPARE(headlineOf(end).whole(), "Not tested. No call to the service failed.");
     }
 
     void aHarmIsNotBlamedOnAKillThatDidNotHappen()

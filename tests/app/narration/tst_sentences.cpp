@@ -291,6 +291,13 @@ private Q_SLOTS:
         }
     }
 
+    void theLevelTakesNoCreditForAReceiversDeduplication()
+    {
+        const Timeline run = LabTest().run(cutAt(u"payment-phases", "before-finish-record", Synchronous::Extra));
+        QCOMPARE(reasonOf(run.latest()).kind, RunReason::Kind::Prevented);
+        QCOMPARE(reasonOf(run.latest()).safeguard, Safeguard::Kind::Deduplicated);
+    }
+
     void requestsThatTimeOutAreCounted()
     {
         for (const ClientWorkload workload : {ClientWorkload::Orders, ClientWorkload::Traffic}) {

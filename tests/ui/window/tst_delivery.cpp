@@ -140,7 +140,7 @@ private Q_SLOTS:
         click<QPushButton>("loseMessage");
         QTRY_COMPARE(currentRow(), "client: request-7, lost in the network");
         run();
-        QCOMPARE(headline(), "Not tested: a chosen fault did not act.");
+        QCOMPARE(headline(), "Not tested.");
         QCOMPARE(headlineDetail(), "Nothing crashed at the kill point.");
     }
 

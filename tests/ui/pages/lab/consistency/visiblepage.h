@@ -50,22 +50,22 @@ struct VisiblePage
 
     // What the page says.
     Headline headline; ///< Empty while a question is open.
-    bool announcesPendingSettings = false;
     QList<KillPointMark> marks;
     QString marksCaption;
     std::optional<int> flag; ///< The selected kill point, if the list has the steps of the shown run's design.
-    bool isAsking = false;
     QStringList cutOutcomes;
-    bool showsGrid = false; ///< It has no cells if the settings are invalid.
     QList<GridCell> grid;
     QMap<QString, QList<Row>> tables; ///< The committed rows, by table name.
     QList<TraceItem> trace;           ///< It includes the rows after the position.
-    bool countsOwnRows = false;       ///< The trace leaves out the rows of other requests.
     QString explanation;              ///< The account for screen readers.
     QStringList cells;                ///< The sign of each request.
     QMap<QString, int> score;         ///< The last row of the scoreboard, by column.
     QString tablesFile, tablesSource; ///< In the heading of the tables.
     QString status, namedFile;        ///< Empty without a status bar.
+    bool announcesPendingSettings = false;
+    bool isAsking = false;
+    bool showsGrid = false;     ///< It has no cells if the settings are invalid.
+    bool countsOwnRows = false; ///< The trace leaves out the rows of other requests.
 
     bool isRewound() const { return position < run.events.size(); }
 };
