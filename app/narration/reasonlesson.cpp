@@ -35,7 +35,7 @@ QString lessonOfCause(const Cause &cause, const Experiment &experiment)
     case CauseKind::RecordInMemory: return u"23-forgetful-server"_s;
     case CauseKind::Race: return cause.byRelay ? u"14-outbox"_s : u"25-look-up-too-early"_s;
     case CauseKind::LeaseExpired:
-    case CauseKind::KeyStuck: return u"28-reserved-for-ever"_s;
+    case CauseKind::KeyStuck: return experiment.design.charges() ? u"13-mail-and-payment"_s : u"28-reserved-for-ever"_s;
     case CauseKind::CrashBeforeRecord:
     case CauseKind::FailureBeforeRecord:
         return lessonOfGap(cause, experiment.design.usesCache() ? u"17-keys-in-a-cache"_s : u"80-where-did-it-crash"_s);
