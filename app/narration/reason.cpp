@@ -166,7 +166,7 @@ RunReason reasonOfHarmlessRun(const Moment &end, int request)
     QList<int> requests{request};
     for (int other = 0; end.experiment().isTraffic() && other < end.assessment().requestCount(); ++other)
         requests << other;
-    const RunReason prevention = reasonOfSafeguards(end, requests);
+    RunReason prevention = reasonOfSafeguards(end, requests);
     const ReasonKind effectOfCut = effectOfHarmlessCut(end);
     if (effectOfCut == ReasonKind::Durable && worksWithoutDurability(prevention))
         return prevention;
