@@ -38,7 +38,7 @@ class TestStructure : public QObject
           {"course"},
           {"export"},
           {"guarantees"},
-          {"simulation"},
+          {"diagram", "simulation"},
           {"trace"},
           {"narration"},
           {"model"},

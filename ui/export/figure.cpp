@@ -1,5 +1,6 @@
 #include "export/figure.h"
 
+#include "export/blocks/diagramblock.h"
 #include "export/blocks/durabilityblocks.h"
 #include "export/blocks/outcometable.h"
 #include "export/blocks/runblock.h"
@@ -47,7 +48,8 @@ constexpr qreal kSlideLines = 50; ///< The least width of a slide, in lines of t
 constexpr qreal kWideningStep = 1.04;
 constexpr qreal kNearlyHalfPage = 1.2; ///< A figure that stays higher than so many half pages keeps its usual spacing.
 constexpr int kSlideTableRows = 6, kTrafficTableRows = 6;
-constexpr std::array kParts{FigurePart::KillPointResults, FigurePart::Periods, FigurePart::Rail, FigurePart::Inside, FigurePart::Timeline, FigurePart::Tables, FigurePart::Matrix,
+constexpr std::array kParts{FigurePart::KillPointResults, FigurePart::Periods, FigurePart::Rail, FigurePart::Inside,
+                            FigurePart::Diagram, FigurePart::Timeline, FigurePart::Tables, FigurePart::Matrix,
                             FigurePart::Why, FigurePart::Order, FigurePart::Endings, FigurePart::Layers,
                             FigurePart::Grid, FigurePart::Levels, FigurePart::Verdict, FigurePart::Guarantees, FigurePart::Commit};
 
@@ -88,6 +90,7 @@ QString figurePartId(FigurePart part)
     case FigurePart::Periods: return QStringLiteral("periods");
     case FigurePart::Rail: return QStringLiteral("rail");
     case FigurePart::Inside: return QStringLiteral("inside");
+    case FigurePart::Diagram: return QStringLiteral("diagram");
     case FigurePart::Timeline: return QStringLiteral("timeline");
     case FigurePart::Tables: return QStringLiteral("tables");
     case FigurePart::Matrix: return QStringLiteral("matrix");
@@ -140,6 +143,8 @@ bool isUsualPart(FigurePart part, const FigureContent &content)
     }
     if (part == FigurePart::Rail && content.run) // A trace has the same steps and the same kill point.
         return (content.run->experiment.isTraffic() && content.request < 0) || content.position == 0 || content.position == 1;
+    if (part == FigurePart::Diagram) // At the end of a run, it would repeat the trace.
+        return content.position != kNoPosition;
     if (part == FigurePart::KillPointResults) // Beside a run, it is about other runs.
         return !content.run;
     if (part == FigurePart::Matrix && content.run) // It would give away the end of a rewound run.
@@ -186,7 +191,9 @@ Figure::Figure(const FigureContent &content, const FigureOptions &options)
     parts.removeIf([&](FigurePart part) { return options.parts.isEmpty() ? !isUsualPart(part, content) : !options.parts.contains(part); });
     if (!m_title.isEmpty())
         add(std::make_unique<TextBlock>(m_look, m_title, TextBlock::Rank::Title));
-    const auto isOfRun = [](FigurePart part) { return part == FigurePart::Timeline || part == FigurePart::Tables || part == FigurePart::Layers; };
+    const auto isOfRun = [](FigurePart part) {
+        return part == FigurePart::Diagram || part == FigurePart::Timeline || part == FigurePart::Tables || part == FigurePart::Layers;
+    };
     const bool showsRun = std::ranges::any_of(parts, isOfRun);
     const bool explainsPowerCut = content.run && std::ranges::any_of(content.run->events, &Event::powerCut) &&
                                   (parts.contains(FigurePart::Why) || parts.contains(FigurePart::Verdict));
@@ -380,6 +387,8 @@ void Figure::addRun(const FigureContent &content, const QList<FigurePart> &parts
         if (!legend.isEmpty())
             add(std::make_unique<TextBlock>(m_look, legend, TextBlock::Rank::Caption));
     }
+    if (parts.contains(FigurePart::Diagram) && !content.showsComparison())
+        add(DiagramBlock::of(m_look, run, content));
     std::vector<std::unique_ptr<FigureBlock>> panels;
     if (parts.contains(FigurePart::Layers) && !content.showsComparison())
         panels.push_back(makeLayersBlock(m_look, *content.run, content.position, options.listsCutOutcomes));

@@ -1,5 +1,6 @@
 #include "export/partfigure.h"
 
+#include "export/blocks/diagramblock.h"
 #include "export/blocks/runblock.h"
 #include "export/lecture/settingstext.h"
 #include "export/pairtext.h"
@@ -14,7 +15,10 @@
 #include "views/durability/settingsgrid.h"
 #include "views/explanation/headlinebar.h"
 #include "views/tables/tablepanel.h"
+#include "views/timeline/diagramview.h"
+#include "views/timeline/overviewview.h"
 #include "views/timeline/timelineview.h"
+#include "views/trace/traceview.h"
 
 #include <QPainter>
 
@@ -55,7 +59,9 @@ std::optional<Figure> figureOfTrafficPair(const QWidget &part)
     while (area && !dynamic_cast<const PageView *>(area))
         area = area->parentWidget();
     const auto *page = dynamic_cast<const PageView *>(area);
-    if (!page || std::ranges::any_of(area->findChildren<HeadlineBar *>(), &HeadlineBar::isAsking))
+    if (!page || static_cast<const TimelineView &>(part).overview().isHidden())
+        return std::nullopt;
+    if (std::ranges::any_of(area->findChildren<HeadlineBar *>(), &HeadlineBar::isAsking))
         return std::nullopt;
     const FigureContent content = page->figureContent();
     if (!showsTrafficPair(content))
@@ -112,6 +118,13 @@ std::optional<Figure> figureOfParts(const QList<QWidget *> &parts, const FigureO
     if (const QString note = picture == parts.end() ? QString() : noteAbout(**picture); !note.isEmpty())
         blocks.push_back(std::make_unique<TextBlock>(look, note, TextBlock::Rank::Caption));
     for (QWidget *part : parts) {
+        if (const auto *run = qobject_cast<const TimelineView *>(part)) {
+            const DiagramView &diagram = run->diagramView();
+            if (!diagram.isHidden() && !diagram.isFolded())
+                blocks.push_back(std::make_unique<DiagramBlock>(look, diagram.diagram()));
+            if (run->overview().isHidden() && run->traceView().isHidden())
+                continue;
+        }
         const bool isStorage = qobject_cast<LayersView *>(part) || qobject_cast<CutOutcomeList *>(part);
         if (auto block = makeShownBlock(look, *part))
             (qobject_cast<TablePanel *>(part) ? tables : isStorage ? storage : blocks).push_back(std::move(block));

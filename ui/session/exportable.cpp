@@ -12,6 +12,7 @@ QString figurePartLabel(FigurePart part)
     case FigurePart::Periods: return FigureText::tr("Retention period and retry window");
     case FigurePart::Rail: return FigureText::tr("Steps and kill point");
     case FigurePart::Inside: return FigureText::tr("File operations inside the steps");
+    case FigurePart::Diagram: return FigureText::tr("Clients, workers and file");
     case FigurePart::Timeline: return FigureText::tr("What happened");
     case FigurePart::Tables: return FigureText::tr("Tables");
     case FigurePart::Matrix: return FigureText::tr("Outcomes at each kill point");
@@ -43,7 +44,8 @@ QList<FigurePart> FigureContent::parts() const
     if (retention)
         parts << FigurePart::Periods;
     if (run)
-        parts << FigurePart::Rail << FigurePart::Inside << FigurePart::Timeline << FigurePart::Tables << FigurePart::Layers;
+        parts << FigurePart::Rail << FigurePart::Inside << FigurePart::Diagram << FigurePart::Timeline << FigurePart::Tables
+              << FigurePart::Layers;
     else if (clock)
         parts << FigurePart::Timeline << FigurePart::Tables;
     if (!cases.isEmpty())

@@ -21,6 +21,7 @@ enum class FigurePart {
     Periods,
     Rail,
     Inside,
+    Diagram,
     Timeline,
     Tables,
     Layers,

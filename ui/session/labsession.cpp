@@ -67,6 +67,7 @@ void LabSession::open(const QString &path, bool mayMake)
 void LabSession::start(const Experiment &experiment, int pace, bool mayDelete)
 {
     m_resumedAt = 0;
+    m_pace = pace;
     setState(pace == Run::Paused ? State::Paused : State::Running);
     tell(&Lab::mark, ++m_mark);
     tell(&Lab::start, experiment, pace, mayDelete);
@@ -84,6 +85,7 @@ void LabSession::resume(const Recording &earlier, qsizetype after, const std::fu
 
 void LabSession::setPace(int ms)
 {
+    m_pace = ms;
     if (m_state != State::Idle)
         setState(ms == Run::Paused ? State::Paused : State::Running);
     onRun([ms](Run &run) { run.setPace(ms); });
@@ -91,6 +93,7 @@ void LabSession::setPace(int ms)
 
 void LabSession::playUntil(int pace, const Run::PausePredicate &isThere)
 {
+    m_pace = pace;
     if (m_state != State::Idle)
         setState(State::Running);
     onRun([pace, isThere](Run &run) { run.playUntil(pace, isThere); });
@@ -120,6 +123,7 @@ void LabSession::setAsks(bool asks)
 
 void LabSession::askAgain(const Request &request, int pace)
 {
+    m_pace = pace;
     setState(pace == Run::Paused ? State::Paused : State::Running);
     tell(&Lab::mark, ++m_mark);
     onRun([request, pace](Run &run) {

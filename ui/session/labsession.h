@@ -30,6 +30,7 @@ public:
     const QString &copy() const { return m_copy; }
     const QString &workerProgram() const { return m_workerProgram; }
     State state() const { return m_state; }
+    bool isAtFullSpeed() const { return m_state == State::Running && m_pace == Run::Unlimited; }
     /// Whether resume() is still repeating the earlier run. Its state is Paused meanwhile.
     bool isCatchingUp() const { return m_state == State::Paused && m_timeline.events().size() < m_resumedAt; }
     /// The calls of start() that the lab thread has not finished. During timelineReset(), this includes the call that caused it.
@@ -93,6 +94,7 @@ private:
     QList<Choice> m_choices;
     int m_mark = 0; ///< Counts what was begun.
     qsizetype m_resumedAt = 0; ///< The number of events that resume() repeats.
+    int m_pace = Run::Paused;
     int m_set = 0;
     int m_pendingStarts = 0;
 };

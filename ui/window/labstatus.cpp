@@ -56,7 +56,8 @@ QStringList subjectStatus(const LabView &lab)
     QStringList fields{settingField(u"journal", journalWord(shown.journal), journalWord(next.journal)),
                        settingField(u"synchronous", synchronousWord(shown.synchronous), synchronousWord(next.synchronous))};
     const Moment &latest = lab.playback().timeline().latest();
-    if (lab.subject() == PageSubject::LiveRun && isRun && !latest.hasEnded() && !isStoppedByMachine(latest))
+    const bool isUnderWay = lab.subject() == PageSubject::LiveRun && isRun && !latest.hasEnded() && !isStoppedByMachine(latest);
+    if (isUnderWay && !lab.isServerCovered())
         fields << workersField(lab.playback().moment());
     return fields;
 }

@@ -3,6 +3,7 @@
 #include <QCoreApplication>
 
 #include <algorithm>
+#include <span>
 #include <utility>
 
 namespace retrylab {
@@ -46,7 +47,7 @@ bool isWhole(const Tables &rows)
 }
 
 /// They are looked at before anybody asks them for something.
-bool wereServicesUsedBefore(const QList<Event> &happened)
+bool wereServicesUsedBefore(std::span<const Event> happened)
 {
     return std::any_of(happened.begin(), happened.end(), [](const Event &event) {
         const bool isBefore = event.kind == EventKind::RunStarted || event.kind == EventKind::ServiceStarted;
@@ -82,7 +83,7 @@ RunOptions Replayer::optionsFor(const Recording &earlier, RunOptions options)
 
 QString Replayer::problemOf(const Recording &earlier, qsizetype after)
 {
-    const QList<Event> happened = earlier.events.first(std::clamp<qsizetype>(after, 0, earlier.events.size()));
+    const std::span happened(earlier.events.constData(), std::size_t(std::clamp<qsizetype>(after, 0, earlier.events.size())));
     if (!isWhole(rowsAtStart(earlier)) || wereServicesUsedBefore(happened))
         return ReplayerText::tr("This run can be viewed but not resumed: its initial state was not saved in full.");
     if (std::any_of(happened.begin(), happened.end(), [](const Event &event) { return event.kind == EventKind::FileChanged; }))

@@ -168,6 +168,16 @@ void Run::killWorkers()
     }
 }
 
+void Run::killWorker(int worker)
+{
+    if (m_log.experiment().isTraffic())
+        intervene({TrafficControl::Action::Kind::Kill, true, worker});
+    else if (mayCutPower())
+        killWorkers();
+    else if (m_workers.alive().contains(worker) && m_workers[worker].attempt)
+        m_workers.kill(worker, true);
+}
+
 void Run::intervene(const TrafficControl::Action &action)
 {
     const bool canAct = !m_isSettled || (action.kind == TrafficControl::Action::Kind::CutPower && !m_workers.hasLostPower());

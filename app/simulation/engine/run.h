@@ -67,9 +67,10 @@ public:
 
     /// Kills every worker that is handling a request, or cuts the power if the experiment says so.
     void killWorkers();
-    /// These three act on traffic, once the current transition has ended. After a stop, the clients finish their retries.
+    /// The same for one of them. In traffic, it is always a kill, and waits until the current transition has ended.
+    void killWorker(int worker);
+    /// These two act on traffic, once the current transition has ended. After a stop, the clients finish their retries.
     void stopTraffic() { intervene({TrafficControl::Action::Kind::Stop}); }
-    void killWorker(int worker) { intervene({TrafficControl::Action::Kind::Kill, true, worker}); }
     /// Also stops the traffic. It is possible after the run has settled.
     void cutPower() { intervene({TrafficControl::Action::Kind::CutPower}); }
     /// Every client sends this request at once, in its own scope. It counts as a retry even under another request ID.

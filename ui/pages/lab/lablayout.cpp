@@ -3,7 +3,6 @@
 #include "pages/lab/paneltoggles.h"
 #include "pages/lab/bars/playbackbar.h"
 #include "pages/lab/presentation/captionbar.h"
-#include "pages/lab/presentation/questiondiagram.h"
 #include "pages/lab/settings/settingsdrawer.h"
 #include "pages/lab/setupcolumn.h"
 #include "pages/lab/state/experimentmodel.h"
@@ -14,6 +13,7 @@
 #include "views/durability/cutoutcomelist.h"
 #include "views/explanation/headlinebar.h"
 #include "views/guarantees/guaranteerow.h"
+#include "views/steps/stepdiagram.h"
 #include "views/timeline/timelineview.h"
 #include "widgets/card.h"
 #include "widgets/pagesplitter.h"
@@ -37,6 +37,7 @@ constexpr int kWidthForLargeTrace = 104;
 
 constexpr int kLinesForLevelNote = 38, kLinesForGuarantees = 43; ///< The height of the window that each needs.
 
+constexpr qreal kLeastQuestionStepScale = 0.8, kMostQuestionStepScale = 1.5;
 constexpr int kTablesPercent = 28;
 constexpr int kHeaderPercent = 30; ///< Of a presentation's height.
 constexpr qreal kPresentedSetupScale = 2.0 / 3, kPresentedPanelScale = 0.85, kLargeTraceScale = 7.0 / 6;
@@ -64,14 +65,15 @@ void moveInto(QBoxLayout &layout, int index, QWidget *widget)
 LabLayout::LabLayout(QWidget &page, const Columns &columns, const ExperimentModel &settings, PanelToggles &toggles)
     : m_page(page), m_columns(columns), m_settings(settings), m_toggles(toggles), m_presentedHeader(new QWidget),
       m_bars(new QWidget), m_middle(new QWidget), m_sidebar(new QWidget), m_content(new QWidget),
-      m_splitter(new PageSplitter(Qt::Horizontal))
+      m_stage(new QHBoxLayout), m_splitter(new PageSplitter(Qt::Horizontal))
 {
     makePageLayout(*m_presentedHeader);
     makeColumnLayout(*m_sidebar)->addWidget(columns.drawer);
     makeColumnLayout(*m_bars);
     m_bars->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Maximum); // A bar must not widen its column.
     makeColumnLayout(*m_content)->addWidget(m_bars);
-    boxOf(m_content).addWidget(columns.trace, 1);
+    m_stage->addWidget(columns.trace, 1);
+    boxOf(m_content).addLayout(m_stage, 1);
     auto *middle = new QBoxLayout(QBoxLayout::LeftToRight, m_middle);
     middle->setContentsMargins({});
     middle->setSpacing(0);
@@ -300,18 +302,18 @@ void LabLayout::placeStorage(bool isOnSlide)
         m_toggles.setOpen(PanelToggles::Storage, isOnSlide && m_slideOptions.showsStorage);
 }
 
-void LabLayout::showDiagram(bool shown)
+void LabLayout::showSteps(bool shown)
 {
-    if (shown && !m_diagram) {
-        m_diagram = new QuestionDiagram;
-        m_diagram->setExperiment(m_settings.current());
-        connect(&m_settings, &ExperimentModel::changed, m_diagram, &QuestionDiagram::setExperiment);
-        boxOf(m_content).insertWidget(0, m_diagram, 1);
+    if (shown && !m_steps) {
+        m_steps = new StepDiagram(kLeastQuestionStepScale, kMostQuestionStepScale);
+        m_steps->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
+        m_steps->setExperiment(m_settings.current());
+        connect(&m_settings, &ExperimentModel::changed, m_steps, &StepDiagram::setExperiment);
+        m_stage->insertWidget(0, m_steps, 2);
     }
-    if (!m_diagram)
-        return;
-    m_diagram->setNamesService(!presentsLecture() || m_header != Header::Full); // A step's conditions already do.
-    m_diagram->setVisible(shown);
+    if (m_steps)
+        m_steps->setVisible(shown);
+    m_stage->setStretchFactor(m_columns.trace, m_settings.current().design.hasOutbox() ? 2 : 3);
 }
 
 void LabLayout::updateVisibility()
@@ -328,8 +330,10 @@ void LabLayout::updateVisibility()
     const bool showsQuestion = showsRun && m_view == View::Question && showsTrace;
     trace->headline().setVisible(showsRun && m_header != Header::Sentence);
     trace->playbackBar().setControlsShown(m_view == View::None || !m_isPresenting);
-    trace->setVisible(showsRun && !showsQuestion);
-    showDiagram(showsQuestion);
+    trace->setVisible(showsRun);
+    const bool isCovered = m_toggles.isOpen(PanelToggles::Cover);
+    showSteps(showsQuestion && !isCovered);
+    tables->widget()->setVisible(!isCovered);
     if (m_textSlide)
         m_textSlide->setVisible(!showsPair && m_view == View::Text);
 
@@ -349,7 +353,7 @@ void LabLayout::updateVisibility()
     tables->setParts(slide.showsTables && !layersReplaceTables, showsLayers);
     const bool presentsTables = showsRun && m_view != View::Question && !showsGrid && (slide.showsTables || showsLayers);
     tables->setVisible(m_isPresenting ? presentsTables : showsRun);
-    m_middle->setVisible(slide.showsTimeline || !showsTrace || m_toggles.isOpen(PanelToggles::Explanation) || showsMore ||
+    m_middle->setVisible(slide.showsTimeline || isCovered || !showsTrace || m_toggles.isOpen(PanelToggles::Explanation) || showsMore ||
                          tables->isHidden());
 
     if (m_caption) {

@@ -12,9 +12,9 @@ namespace retrylab {
 class CaptionBar;
 class ExperimentModel;
 class PanelToggles;
-class QuestionDiagram;
 class SettingsDrawer;
 class SetupColumn;
+class StepDiagram;
 class TableColumn;
 class TraceColumn;
 
@@ -40,7 +40,7 @@ public:
     /// A presentation shows only what the class needs at the moment.
     enum class View {
         None,
-        Question, ///< The step diagram.
+        Question, ///< The steps with their fault, beside the diagram.
         Run,      ///< The panels that the slide's options select.
         Text,     ///< The text slide.
     };
@@ -92,7 +92,7 @@ private:
     void placeHeader();
     void placeGuarantees();
     void placeStorage(bool isOnSlide);
-    void showDiagram(bool shown);
+    void showSteps(bool shown);
     void fitHeader();
     void fitColumns();
 
@@ -101,9 +101,10 @@ private:
     const ExperimentModel &m_settings;
     PanelToggles &m_toggles;
     QWidget *m_presentedHeader, *m_bars, *m_middle, *m_sidebar, *m_content;
+    QBoxLayout *m_stage; ///< The trace, and beside it the steps of a question.
     QSplitter *m_splitter;
     CaptionBar *m_caption = nullptr;
-    QuestionDiagram *m_diagram = nullptr; ///< Created on first use.
+    StepDiagram *m_steps = nullptr; ///< Created on first use.
     QWidget *m_fullPageView = nullptr, *m_textSlide = nullptr;
     std::optional<double> m_chosenShare; ///< The tables' share of the page's width, once the user has dragged the divider.
     View m_view = View::None;

@@ -62,7 +62,7 @@ LabView::LabView(LabSession &session, QWidget *parent)
       m_durability(session, m_settings, m_playback, *m_columns.trace),
       m_traffic(session, m_settings, m_tracker, m_playback, *m_columns.trace),
       m_scenarios(session, m_settings, m_playback, m_predictions), m_comparisons(session, m_playback, m_layout),
-      m_manual(session, m_settings, m_playback, m_predictions, *m_columns.trace),
+      m_manual(session, m_settings, m_playback, m_predictions, m_toggles, *m_columns.trace),
       m_presenter(session, m_playback, m_predictions, m_comparisons, m_tracker, m_columns.trace->headline()),
       m_rehearsal(session.workerProgram(), m_playback), m_fixes(session.workerProgram())
 {
@@ -109,6 +109,7 @@ void LabView::connectTrace()
         trace->timeline().setFileName(m_playback.fileName(m_session.file()));
         const std::optional<CrashQuestion> question = m_predictions.visibleQuestion();
         trace->timeline().setQuestion(question ? std::optional(moment.assessment().indexOf(question->request)) : std::nullopt);
+        trace->timeline().setAnimated(m_isAnimated && !(m_playback.isLive() && m_session.isAtFullSpeed()));
         m_columns.setup->setAsking(question.has_value());
     });
     // Closed panels are not updated. Queued, because a panel may open while the models are announcing a change.
@@ -161,7 +162,8 @@ void LabView::connectPresenting()
     connect(&m_layout, &LabLayout::gridToggled, &m_playback, &PlaybackModel::setGridShown);
     connect(&m_layout, &LabLayout::controlsMoved, this, &PageView::toolbarPlaceChanged);
     connect(&m_layout, &LabLayout::exitWanted, this, &LabView::exitWanted);
-    addActions(m_toggles.lectureActions()); // Their keys work while the menus are hidden.
+    // Their keys work while the menus are hidden.
+    addActions(m_toggles.lectureActions() << m_toggles.action(PanelToggles::Cover) << m_manual.keyActions());
 }
 
 void LabView::connectReport()
@@ -343,6 +345,7 @@ void LabView::setPresenting(bool presenting)
 
 void LabView::setAnimated(bool animated)
 {
+    m_isAnimated = animated;
     m_columns.trace->layers().setAnimated(animated);
     m_viewer.tables()->setAnimated(animated);
     m_presenter.setAnimated(animated);
@@ -355,7 +358,7 @@ void LabView::setRunAction(QAction *run)
 
 QList<QAction *> LabView::runActions() const
 {
-    return m_columns.trace->playbackBar().playbackActions() << m_columns.tables->deleteAction();
+    return m_columns.trace->playbackBar().playbackActions() << m_manual.menuAction() << m_columns.tables->deleteAction();
 }
 
 PageView::ToolbarPlace LabView::toolbarPlace() const
@@ -393,6 +396,8 @@ void LabView::hideEvent(QHideEvent *)
 
 void LabView::changeEvent(QEvent *event)
 {
+    if (event->type() == QEvent::LanguageChange)
+        m_manual.retranslate();
     if (event->type() == QEvent::LanguageChange || event->type() == QEvent::FontChange)
         m_playback.refresh();
     PageView::changeEvent(event);

@@ -39,7 +39,7 @@ class SavedRunBar;
 ///   KillPointOutcomes     the outcome at each kill point
 ///   DurabilityController  the storage layers, power-cut outcomes and synchronous levels
 ///   TrafficController     the earlier traffic runs, and restarting traffic with new settings
-///   ManualController      choosing workers, message faults and resuming
+///   ManualController      the actions on the diagram, and resuming
 ///   ScenarioController    the chosen example
 ///   ComparisonController  two runs side by side
 ///   Presenter             moving through a run
@@ -71,6 +71,7 @@ public:
     /// Shows the live run and follows its newest event.
     void showLive() { m_playback.showLive(); }
     PageSubject subject() const { return showsTwoRuns() ? PageSubject::Recording : m_playback.subject(); }
+    bool isServerCovered() const { return m_toggles.isOpen(PanelToggles::Cover); }
     bool showsTwoRuns() const { return m_comparisons.view() != nullptr; }
     /// A background run has yet to deliver an outcome, a guarantee or a fix.
     bool awaitsResults() const;
@@ -197,6 +198,7 @@ private:
     FixSource m_fixes;
     SavedRunBar *m_savedRuns = nullptr;
     LabReport m_report;
+    bool m_isAnimated = false;
     bool m_isRefreshing = false, m_needsRefresh = false;
     bool m_hasOnlyStepped = false; ///< See LabState.
     bool m_hasOpenedTrace = false; ///< For the presenter's account, in place of the cells of traffic.

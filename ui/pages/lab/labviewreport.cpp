@@ -83,6 +83,13 @@ void LabView::refresh()
 void LabView::showHeadline()
 {
     HeadlineBar &bar = m_columns.trace->headline();
+    if (isServerCovered()) {
+        bar.setNextStep({}, {});
+        bar.setLink({});
+        if (m_report.question)
+            return bar.ask(*m_report.question, !m_predictions.blocksRun(), {});
+        return bar.showHeadline({.text = tr("What does the client know?"), .detail = {}}, {});
+    }
     const QString aside = asideText(m_report, m_playback.timeline().latest());
     const std::optional<Suggestion> &suggestion = m_report.suggestion;
     bar.setNextStep(suggestion ? suggestion->label() : QString(), suggestion ? suggestion->toolTip() : QString());

@@ -1,64 +1,167 @@
 #include "pages/lab/manualcontroller.h"
 
-#include "pages/lab/bars/deliverybar.h"
 #include "pages/lab/bars/playbackbar.h"
-#include "pages/lab/bars/racebar.h"
+#include "pages/lab/paneltoggles.h"
 #include "pages/lab/state/experimentmodel.h"
 #include "pages/lab/state/playbackmodel.h"
 #include "pages/lab/state/predictioncontroller.h"
 #include "pages/lab/tracecolumn.h"
+#include "simulation/engine/replayer.h"
+#include "views/timeline/diagramview.h"
+#include "views/timeline/timelineview.h"
+
+#include <QAction>
 
 namespace retrylab {
 
-ManualController::ManualController(LabSession &session, ExperimentModel &settings, PlaybackModel &playback,
-                                   const PredictionController &predictions, TraceColumn &column)
-    : m_session(session), m_settings(settings), m_playback(playback), m_predictions(predictions), m_column(column)
-{
-    RaceBar *race = &column.race();
-    connect(&settings, &ExperimentModel::changed, race,
-            [race](const Experiment &experiment) { race->setSchedule(experiment.schedule); });
-    connect(race, &RaceBar::scheduleDropped, &settings, &ExperimentModel::dropSchedule);
-    connect(race, &RaceBar::chosen, this, [this](const Choice &choice) {
-        m_playback.showLive();
-        m_session.onRun([choice](Run &run) { run.step(choice); });
-    });
-    connect(&session, &LabSession::choicesChanged, this, &ManualController::updateRaceBar);
-    connect(&session, &LabSession::timelineReset, this, &ManualController::updateRaceBar);
-    connect(&predictions, &PredictionController::liveQuestionChanged, this, &ManualController::updateRaceBar);
-    connect(&playback, &PlaybackModel::momentChanged, this, [this](const Moment &moment) {
-        updateRaceBar();
-        updateDeliveryBar(moment);
-    });
+namespace {
 
-    const DeliveryBar *messages = &column.playbackBar().messages();
+constexpr int kStepKeys = 9; ///< Alt+1 to Alt+9.
+
+bool isAlive(const WorkerStatus &worker)
+{
+    return worker.phase != WorkerStatus::Phase::Dead;
+}
+
+/// Whether several processes may compete for the next step.
+bool isRace(const Moment &now)
+{
+    const Experiment &run = now.experiment();
+    return (run.clients > 1 && run.workers > 1) || std::ranges::count_if(now.workers(), isAlive) > 1;
+}
+
+/// A run first executes what leaves no choice, such as the other clients' requests.
+void chooseWhenPossible(Run &run, const Choice &choice)
+{
+    if (!run.choices().isEmpty())
+        return run.step(choice);
+    const auto once = Qt::ConnectionType(Qt::QueuedConnection | Qt::SingleShotConnection);
+    QObject::connect(
+        &run, &Run::targetReached, &run, [&run, choice] { run.step(choice); }, once);
+    run.playUntil(1, [&run](const Timeline &) { return !run.choices().isEmpty(); });
+}
+
+} // namespace
+
+ManualController::ManualController(LabSession &session, const ExperimentModel &settings, PlaybackModel &playback,
+                                   const PredictionController &predictions, PanelToggles &toggles, TraceColumn &column)
+    : m_session(session), m_settings(settings), m_playback(playback), m_predictions(predictions), m_toggles(toggles),
+      m_view(column.timeline()), m_menu(new QAction(this))
+{
+    m_menu->setObjectName(QStringLiteral("diagramActions"));
+    m_menu->setShortcuts({Qt::Key_F7, Qt::CTRL | Qt::Key_D});
+    connect(m_menu, &QAction::triggered, this, [this] { m_view.diagramView().showAllActions(); });
+    for (int worker = 0; worker < kStepKeys; ++worker) {
+        QAction *step = m_steps.emplaceBack(new QAction(this));
+        step->setShortcut(Qt::ALT | Qt::Key(Qt::Key_1 + worker));
+        connect(step, &QAction::triggered, this, [this, worker] { choose({Choice::Kind::Step, worker}); });
+    }
+    retranslate();
+
+    connect(&session, &LabSession::choicesChanged, this, &ManualController::updateOffers);
+    connect(&predictions, &PredictionController::liveQuestionChanged, this, &ManualController::updateOffers);
+    connect(&playback, &PlaybackModel::momentChanged, this, &ManualController::updateOffers);
+    connect(&m_view, &TimelineView::actionChosen, this, &ManualController::act);
     connect(&column.playbackBar(), &PlaybackBar::resumeRequested, this, [this] { resumeHere(); });
-    connect(messages, &DeliveryBar::chosen, this,
-            [this](const Choice &choice) { actOnMessage([choice](Run &run) { run.step(choice); }); });
-    connect(messages, &DeliveryBar::heldBack, this,
-            [this](const Choice &arrival) { actOnMessage([arrival](Run &run) { run.holdBack(arrival); }); });
 }
 
-void ManualController::updateRaceBar()
+void ManualController::retranslate()
 {
-    const bool isPaused = m_session.state() == LabSession::State::Paused && !m_predictions.hasLiveQuestion() &&
-                          !m_playback.driver() && m_playback.subject() == PageSubject::LiveRun &&
-                          !m_playback.live().experiment().isTraffic();
-    m_column.race().setRun(m_playback.live().latest(), m_session.choices(), isPaused);
+    m_menu->setText(tr("Act on the diagram…"));
+    m_menu->setToolTip(tr("Step or kill a worker, or drop, duplicate or delay a message"));
 }
 
-/// Offers the messages that are in flight, unless the run delivers them automatically.
-void ManualController::updateDeliveryBar(const Moment &moment)
+bool ManualController::isAtLiveEnd() const
 {
-    const bool isCurrent = m_playback.isLive() && m_playback.isAtEnd();
-    const bool isAutomatic = isCurrent && (m_session.state() == LabSession::State::Running || !moment.experiment().messages);
-    const bool isHidden = isAutomatic || (m_playback.isPresenting() && !isCurrent) || m_predictions.isAsking() ||
-                          moment.experiment().isTraffic() || m_playback.subject() == PageSubject::Grid;
-    m_column.playbackBar().messages().setMessages(isHidden ? QList<Moment::OnItsWay>() : moment.onTheWay(), isCurrent);
+    return m_playback.isLive() && m_playback.isAtEnd();
+}
+
+DiagramOffers ManualController::currentOffers() const
+{
+    DiagramOffers offers{.canCover = true};
+    const bool isBusy = m_predictions.isAsking() || (m_playback.isLive() && m_session.isCatchingUp());
+    if (isBusy || !m_playback.hasRun() || m_playback.position() == 0 || m_toggles.isOpen(PanelToggles::Cover))
+        return offers;
+    const Moment now = m_playback.moment();
+    const Experiment &run = now.experiment();
+    const bool isUnderWay = isAtLiveEnd() && m_session.state() != LabSession::State::Idle;
+    const bool canResume = !run.isTraffic() &&
+                           Replayer::problemOf({run, {}, m_playback.timeline().events()}, m_playback.position()).isEmpty();
+    const bool canAct = isAtLiveEnd() ? isUnderWay : canResume;
+    const bool isAtRest = !isAtLiveEnd() || m_session.state() != LabSession::State::Running;
+
+    offers.replaysMessages = canResume;
+    offers.cutsPower = !run.isTraffic() && run.fault.cutsPower() && !now.hasLostPower();
+    offers.isStepping = !run.isTraffic() && isAtRest && isRace(now);
+    if (isAtLiveEnd() && isAtRest && !run.isTraffic())
+        offers.choices = m_session.choices();
+    if (!offers.isStepping)
+        offers.choices.removeIf([](const Choice &choice) { return choice.kind == Choice::Kind::Step; });
+    for (int index = 0; canAct && index < now.workers().size(); ++index) {
+        const WorkerStatus &worker = now.workers()[index];
+        if (run.isTraffic() ? isAlive(worker) : worker.isWorking())
+            offers.choices.append({Choice::Kind::Kill, index});
+        if (offers.isStepping && worker.phase == WorkerStatus::Phase::AtStep)
+            offers.choices.append({Choice::Kind::Step, index});
+    }
+    return offers;
+}
+
+void ManualController::updateOffers()
+{
+    const DiagramOffers offers = currentOffers();
+    for (int worker = 0; worker < m_steps.size(); ++worker)
+        m_steps[worker]->setEnabled(offers.choices.contains({Choice::Kind::Step, worker}));
+    m_view.setOffers(offers);
+}
+
+void ManualController::act(const DiagramAction &action)
+{
+    if (action.kind == DiagramAction::Kind::Cover)
+        m_toggles.action(PanelToggles::Cover)->toggle();
+    else if (action.message)
+        actOnMessage(action);
+    else
+        choose(action.choice);
+}
+
+void ManualController::choose(const Choice &choice)
+{
+    const RunAction action = [choice](Run &run) {
+        if (choice.kind == Choice::Kind::Kill)
+            run.killWorker(choice.index);
+        else
+            chooseWhenPossible(run, choice);
+    };
+    if (isAtLiveEnd())
+        m_session.onRun(action);
+    else
+        resumeHere(action);
+}
+
+/// Unless messages take turns, they arrive at once, so even the newest one can be stopped only in a replay.
+void ManualController::actOnMessage(const DiagramAction &action)
+{
+    const auto choiceNow = [&] { return choiceFor(action.choice.kind, *action.message, m_playback.moment()); };
+    const bool takesTurns = m_playback.timeline().experiment().messages || action.is(Choice::Kind::Arrival);
+    const bool isWithinReach = isAtLiveEnd() && takesTurns && choiceNow();
+    if (!isWithinReach)
+        m_playback.seek(action.message->position);
+    const std::optional<Choice> choice = choiceNow();
+    if (!choice)
+        return;
+    const RunAction onRun = [choice = *choice, delays = action.kind == DiagramAction::Kind::Delay](Run &run) {
+        delays ? run.holdBack(choice) : run.step(choice);
+    };
+    if (isWithinReach)
+        m_session.onPausedRun(onRun);
+    else
+        resumeHere(onRun, true);
 }
 
 /// Re-executes the shown run up to the playback position as the live run. A kill point that the user has chosen since then
-/// applies to the rest of it. With `messageAction`, messages are delivered manually, starting with that action.
-void ManualController::resumeHere(const std::function<void(Run &)> &messageAction)
+/// applies to the rest of it.
+void ManualController::resumeHere(const RunAction &then, bool messagesTakeTurns)
 {
     Recording earlier = m_playback.recording(m_session.file());
     const Experiment &chosen = m_settings.current();
@@ -66,21 +169,13 @@ void ManualController::resumeHere(const std::function<void(Run &)> &messageActio
         chosen.isTraffic() == earlier.experiment.isTraffic())
         earlier.experiment.fault.place = chosen.fault.place;
     qsizetype position = m_playback.position();
-    if (messageAction) {
+    if (messagesTakeTurns) {
         earlier.experiment.messages = true;
         while (position > 1 && earlier.events[position - 1].kind == EventKind::WorkerStarted)
             --position; // A worker starts only after the request has arrived.
     }
-    m_session.resume(earlier, position, messageAction);
+    m_session.resume(earlier, position, then);
     m_playback.showLive();
-}
-
-void ManualController::actOnMessage(const std::function<void(Run &)> &action)
-{
-    if (m_playback.isLive() && m_playback.isAtEnd())
-        m_session.onPausedRun(action);
-    else
-        resumeHere(action);
 }
 
 } // namespace retrylab

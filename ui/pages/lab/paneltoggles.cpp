@@ -6,7 +6,7 @@ namespace retrylab {
 
 PanelToggles::PanelToggles(QObject *parent) : QObject(parent)
 {
-    const std::array names{"showExplanation", "showCode", "showStorage", "showGuarantees", "whatIf"};
+    const std::array names{"showExplanation", "coverServer", "showCode", "showStorage", "showGuarantees", "whatIf"};
     for (std::size_t panel = 0; panel < m_actions.size(); ++panel) {
         auto *toggle = m_actions[panel] = new QAction(this);
         toggle->setObjectName(QString::fromLatin1(names[panel]));
@@ -15,12 +15,13 @@ PanelToggles::PanelToggles(QObject *parent) : QObject(parent)
         connect(toggle, &QAction::toggled, this, [this, panel](bool isOpen) { noteToggled(Panel(panel), isOpen); });
     }
     setOpen(Guarantees, true);
+    action(Cover)->setShortcut(Qt::CTRL | Qt::Key_H);
 }
 
 void PanelToggles::noteToggled(Panel panel, bool isOpen)
 {
     if (isOpen && replacesTrace(panel)) {
-        for (const Panel other : {Explanation, Code, Storage}) {
+        for (const Panel other : {Explanation, Cover, Code, Storage}) {
             if (other != panel && replacesTrace(other))
                 setOpen(other, false);
         }
@@ -53,6 +54,8 @@ void PanelToggles::setPresenting(bool presenting)
     for (const auto &[panel, key] : {std::pair(WhatIf, Qt::Key_W), std::pair(Code, Qt::Key_C), std::pair(Explanation, Qt::Key_Y),
                                      std::pair(Guarantees, Qt::Key_G)})
         action(panel)->setShortcut(presenting ? QKeySequence(key) : QKeySequence());
+    const QKeySequence cover(Qt::CTRL | Qt::Key_H);
+    action(Cover)->setShortcuts(presenting ? QList{QKeySequence(Qt::Key_H), cover} : QList{cover});
     retranslate();
 }
 
@@ -70,7 +73,7 @@ QList<QAction *> PanelToggles::lectureActions() const
 
 void PanelToggles::closeLecturePanels()
 {
-    for (const Panel panel : {WhatIf, Code, Explanation, Guarantees}) {
+    for (const Panel panel : {WhatIf, Cover, Code, Explanation, Guarantees}) {
         if (m_isPresenting)
             setOpen(panel, false);
     }
@@ -84,6 +87,7 @@ void PanelToggles::retranslate()
         action(panel)->setToolTip(key.isEmpty() ? tip : QStringLiteral("%1 (%2)").arg(tip, key));
     };
     name(Explanation, tr("Why?"), tr("Explain the result, under its trace"));
+    name(Cover, tr("Cover the server"), tr("Show only what the clients know"));
     name(Code, tr("Code"), tr("Show the design as server code, marking the current line and where the server was killed"));
     name(Storage, tr("Storage"), tr("Show where each row is: in memory, in the operating system’s cache or on disk"));
     name(Guarantees, tr("Outcomes and guarantees"),

@@ -18,6 +18,7 @@ class PanelToggles : public QObject
 public:
     enum Panel {
         Explanation, ///< Only in a presentation. Otherwise it is shown whenever it is offered.
+        Cover,       ///< Hides the server, with its trace and tables.
         Code,
         Storage,
         Guarantees, ///< Together with the outcomes at each kill point.

@@ -2,7 +2,6 @@
 
 #include "pages/lab/paneltoggles.h"
 #include "pages/lab/bars/playbackbar.h"
-#include "pages/lab/bars/racebar.h"
 #include "pages/lab/state/playbackmodel.h"
 #include "views/code/codepanel.h"
 #include "views/durability/cutoutcomelist.h"
@@ -34,7 +33,7 @@ constexpr std::array kTabPanels{std::pair(TraceColumn::Code, PanelToggles::Code)
 TraceColumn::TraceColumn(PlaybackModel &playback, PanelToggles &toggles, const RunViewer &viewer)
     : m_playback(playback), m_toggles(toggles), m_headline(new HeadlineBar), m_header(new QVBoxLayout), m_tabRow(new QWidget),
       m_storage(new QWidget), m_outcomeArea(new QWidget), m_tabs(new QTabBar), m_histogram(new LinkButton("histogram")),
-      m_earlier(new LinkButton("earlierRuns")), m_compare(new LinkButton("comparePrevious")), m_race(new RaceBar),
+      m_earlier(new LinkButton("earlierRuns")), m_compare(new LinkButton("comparePrevious")),
       m_timeline(viewer.timelineView()), m_code(new CodePanel), m_layers(new LayersView), m_outcomes(new CutOutcomeList),
       m_grid(new LevelGridView), m_gridArea(new QScrollArea), m_bar(new PlaybackBar(playback, viewer.slider()))
 {
@@ -48,8 +47,6 @@ TraceColumn::TraceColumn(PlaybackModel &playback, PanelToggles &toggles, const R
         m_tabs->addTab({});
     m_tabRow->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed); // Its links must not move the columns.
     m_histogram->setCheckable(true);
-    m_timeline->offerMessageFaults();
-    m_timeline->showWorkers();
     m_timeline->setProperty(kFramelessProperty, true);
     m_gridArea->setWidget(m_grid);
     m_gridArea->setWidgetResizable(true);
@@ -71,7 +68,6 @@ TraceColumn::TraceColumn(PlaybackModel &playback, PanelToggles &toggles, const R
     column->setSpacing(3);
     column->addLayout(m_header);
     column->addWidget(m_tabRow);
-    column->addWidget(m_race);
     for (QWidget *page : std::initializer_list<QWidget *>{m_timeline, m_code, m_storage, m_gridArea})
         column->addWidget(page, 1);
     column->addWidget(m_outcomeArea);
@@ -103,6 +99,8 @@ void TraceColumn::chooseTab(int tab)
 {
     for (const auto &[other, panel] : kTabPanels)
         m_toggles.setOpen(panel, other == tab);
+    if (tab == Levels)
+        m_toggles.setOpen(PanelToggles::Cover, false);
     m_playback.setGridShown(tab == Levels);
 }
 
@@ -120,7 +118,9 @@ void TraceColumn::showTab()
         tabThrough(*m_code->layout(), m_tabs);
     m_storage->setVisible(tab == Storage);
     m_gridArea->setVisible(tab == Levels);
-    m_outcomeArea->setVisible(m_showsCutOutcomes && (tab == Trace || tab == Storage));
+    const bool isCovered = m_toggles.isOpen(PanelToggles::Cover);
+    m_timeline->setCovered(isCovered);
+    m_outcomeArea->setVisible(m_showsCutOutcomes && !isCovered && (tab == Trace || tab == Storage));
     showRunButtons();
     Q_EMIT tabChanged();
 }
@@ -149,7 +149,7 @@ void TraceColumn::setOnSlide(bool isOnSlide, bool showsCutOutcomes)
 void TraceColumn::setControlsShown(bool shown)
 {
     m_headline->setControlsShown(shown);
-    m_timeline->setKillButtonsShown(shown);
+    m_timeline->setControlsShown(shown);
 }
 
 void TraceColumn::setLevelsOffered(bool offered)

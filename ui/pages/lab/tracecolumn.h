@@ -17,7 +17,6 @@ class LevelGridView;
 class PanelToggles;
 class PlaybackBar;
 class PlaybackModel;
-class RaceBar;
 class RunViewer;
 class TimelineView;
 
@@ -34,7 +33,6 @@ public:
 
     HeadlineBar &headline() const { return *m_headline; }
     TimelineView &timeline() const { return *m_timeline; }
-    RaceBar &race() const { return *m_race; }
     CodePanel &code() const { return *m_code; }
     LayersView &layers() const { return *m_layers; }
     CutOutcomeList &cutOutcomes() const { return *m_outcomes; }
@@ -49,7 +47,7 @@ public:
     QBoxLayout &header() const { return *m_header; }
     /// Puts the storage layers back after a slide has shown them beside the trace.
     void restoreLayers();
-    /// A slide hides the buttons of a poll and those that kill a worker.
+    /// A slide hides the buttons of a poll and those of the diagram.
     void setControlsShown(bool shown);
     /// A slide has no tabs, and lists the outcomes of a power cut only on request.
     void setOnSlide(bool isOnSlide, bool showsCutOutcomes);
@@ -80,7 +78,6 @@ private:
     QWidget *m_tabRow, *m_storage, *m_outcomeArea;
     QTabBar *m_tabs;
     QToolButton *m_histogram, *m_earlier, *m_compare;
-    RaceBar *m_race;
     TimelineView *m_timeline;
     CodePanel *m_code;
     LayersView *m_layers;

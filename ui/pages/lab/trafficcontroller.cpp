@@ -68,8 +68,6 @@ TrafficController::TrafficController(LabSession &session, const ExperimentModel 
             QMetaObject::invokeMethod(this, &TrafficController::runWanted, Qt::QueuedConnection);
     });
     connect(&playback, &PlaybackModel::momentChanged, this, &TrafficController::updateView);
-    connect(&panel.timeline(), &TimelineView::killRequested, this,
-            [this](int worker) { m_session.onRun([worker](Run &run) { run.killWorker(worker); }); });
 }
 
 QList<TrafficSummary> TrafficController::scoreboard() const
@@ -137,7 +135,7 @@ void TrafficController::updateView(const Moment &now)
         m_presented = 0;
     m_isLivePresented = m_playback.isPresenting() && (m_isLivePresented || m_playback.isLive());
     const Baseline baseline = m_playback.baseline();
-    m_panel.timeline().setTrafficOptions({baseline, m_showsHistogram, isLiveTraffic() && m_playback.isAtEnd()});
+    m_panel.timeline().setTrafficOptions({baseline, m_showsHistogram});
     m_panel.earlierRunsButton().setEnabled(!m_earlier.isEmpty());
     m_panel.histogramButton().setChecked(
         m_showsHistogram.value_or(now.hasEnded() && !hasFewRequests(now.experiment()) &&

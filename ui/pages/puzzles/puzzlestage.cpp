@@ -68,6 +68,10 @@ PuzzleStage::PuzzleStage()
     page->addWidget(m_header);
     page->addLayout(m_body, 1);
     page->addWidget(m_keys);
+    connect(trace, &TimelineView::actionChosen, this, [this](const DiagramAction &action) { Q_EMIT chosen(action.choice); });
+    connect(&m_viewer, &RunViewer::positionPicked, this, [this, trace](qsizetype count) {
+        trace->setOffers(count == m_viewer.eventCount() ? m_offers : DiagramOffers());
+    });
     connect(m_tabs, &QTabBar::currentChanged, this, &PuzzleStage::arrange);
     connect(m_header->verticalScrollBar(), &QScrollBar::rangeChanged, this, [this](int, int end) {
         m_header->verticalScrollBar()->setValue(m_hints->isHidden() && !m_hasMoved ? 0 : end); // The end is what changes.
@@ -97,9 +101,12 @@ void PuzzleStage::setLimits(const QStringList &limits, bool hasMoved)
     m_header->setMaxPercent(hasMoved ? kPlayingHeaderPercent : kOpeningHeaderPercent);
 }
 
-void PuzzleStage::setRecording(const Recording &recording)
+void PuzzleStage::setRecording(const Recording &recording, const QList<Choice> &choices)
 {
     m_viewer.showRecording(recording);
+    const bool cutsPower = recording.experiment.fault.cutsPower() && !m_viewer.timeline().latest().cut();
+    m_offers = {.choices = choices, .cutsPower = cutsPower, .isStepping = true};
+    m_viewer.timelineView()->setOffers(m_offers);
     m_guide->setExperiment(recording.experiment);
     for (QTableView *table : findChildren<QTableView *>())
         table->setFocusPolicy(Qt::TabFocus);

@@ -27,9 +27,13 @@ public:
     void setTexts(const QString &title, const QString &intro, const QString &hints, const QString &keys);
     /// Before the first move, the trace is nearly empty, so the texts above it get more room.
     void setLimits(const QStringList &limits, bool hasMoved);
-    void setRecording(const Recording &recording);
+    /// At its end, the diagram offers `choices`.
+    void setRecording(const Recording &recording, const QList<Choice> &choices);
     void showTrace();
     void setTabOrderAfter(QWidget *previous);
+
+Q_SIGNALS:
+    void chosen(const retrylab::Choice &choice);
 
 protected:
     void resizeEvent(QResizeEvent *event) override;
@@ -39,6 +43,7 @@ private:
     void arrange();
 
     bool m_hasMoved = false;
+    DiagramOffers m_offers;
     RunViewer m_viewer{"puzzleRewind", RunTables::Arrangement::Column};
     QLabel *m_title, *m_intro, *m_limits, *m_hints, *m_keys;
     ScrollPane *m_header;

@@ -41,6 +41,16 @@ int lastSteppedWorker(const PuzzleState &state)
     return worker;
 }
 
+QList<Choice> offeredChoices(const PuzzleState &state)
+{
+    QList<Choice> choices;
+    for (const PuzzleOffer &offer : state.offers) {
+        if (offer.move.kind == PuzzleMove::Kind::Transition)
+            choices << offer.move.choice;
+    }
+    return choices;
+}
+
 /// The first allowed move that a letter stands for. It concerns the first message in flight, the first client that can act, or
 /// the clock.
 std::optional<PuzzleMove> moveForLetter(const PuzzleState &state, int key)
@@ -89,6 +99,8 @@ PuzzleView::PuzzleView(const QString &workerProgram)
 
     connect(&m_session, &PuzzleSession::changed, this, &PuzzleView::takeState);
     connect(m_column->board(), &PuzzleBoard::moveChosen, &m_session, &PuzzleSession::play);
+    connect(m_stage, &PuzzleStage::chosen, this,
+            [this](const Choice &choice) { m_session.play({PuzzleMove::Kind::Transition, choice}); });
     connect(m_continue, &QPushButton::clicked, this, [this] {
         if (const auto move = nextMove())
             m_session.play(*move);
@@ -239,7 +251,7 @@ void PuzzleView::refresh()
         hints << u"**%1** %2"_s.arg(tr("Hint:"), hint.trimmed());
     m_stage->setTexts(prose.title, intro, hints.isEmpty() ? QString() : toHtml(hints.join(u"  \n")), keysText());
     m_stage->setLimits(puzzleLimits(m_puzzle, m_state), !m_state.moves.isEmpty());
-    m_stage->setRecording(m_recording);
+    m_stage->setRecording(m_recording, offeredChoices(m_state));
     m_stage->headline().showHeadline(puzzleHeadline(*m_question, m_state, m_recording, m_followsSolution));
     m_column->setState(*m_lesson, *m_question, m_state, m_recording.events);
     showControls(asked.hints.size());

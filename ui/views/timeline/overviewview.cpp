@@ -3,7 +3,6 @@
 #include "views/timeline/model/timelinemodel.h"
 #include "views/timeline/requestlabels.h"
 #include "views/timeline/scenepainter.h"
-#include "views/timeline/trafficdiagram.h"
 #include "views/timeline/trafficgrids.h"
 #include "widgets/theme.h"
 
@@ -30,10 +29,7 @@ OverviewView::OverviewView(const RunPicture &picture) : m_picture(picture), m_fo
 void OverviewView::refresh()
 {
     m_scene.reset();
-    const bool hasRequests = itemCount() > 1;
-    setFocusPolicy(hasRequests ? Qt::StrongFocus : Qt::NoFocus);
-    if (const QString description = hasRequests ? QString() : itemText(0); description != accessibleDescription())
-        setAccessibleDescription(description);
+    setFocusPolicy(itemCount() > 1 ? Qt::StrongFocus : Qt::NoFocus);
     fitHeight();
     update();
 }
@@ -139,8 +135,6 @@ void OverviewView::mousePressEvent(QMouseEvent *event)
     const ShapeSource source = shape->source;
     if (shape->kind == SceneShape::Kind::Link)
         Q_EMIT requestPicked(-1);
-    else if (source.worker >= 0)
-        Q_EMIT killRequested(source.worker);
     else if (source.row >= 0 && source.row < itemCount() - 1)
         Q_EMIT requestPicked(source.row);
 }
@@ -148,7 +142,7 @@ void OverviewView::mousePressEvent(QMouseEvent *event)
 void OverviewView::mouseMoveEvent(QMouseEvent *event)
 {
     const SceneShape *shape = scene().shapeAt(event->position() - origin());
-    setCursor(shape && (shape->toolTip.isEmpty() || shape->source.worker >= 0 || shape->source.row >= 0) ? Qt::PointingHandCursor
+    setCursor(shape && (shape->toolTip.isEmpty() || shape->source.row >= 0) ? Qt::PointingHandCursor
                                                                                                          : Qt::ArrowCursor);
 }
 
@@ -156,9 +150,7 @@ void OverviewView::keyPressEvent(QKeyEvent *event)
 {
     const int key = event->key(), request = currentItem() - 1, last = itemCount() - 2;
     const bool isArrow = key == Qt::Key_Up || key == Qt::Key_Down || key == Qt::Key_Left || key == Qt::Key_Right;
-    if (last >= 0 && m_picture.traffic.canKill && key >= Qt::Key_1 && key <= Qt::Key_9)
-        Q_EMIT killRequested(workerAtPlace(*m_picture.model, key - Qt::Key_1, m_picture.position));
-    else if (last >= 0 && isArrow && !m_isPresented) // In a presentation, they come from the remote control.
+    if (last >= 0 && isArrow && !m_isPresented) // In a presentation, they come from the remote control.
         Q_EMIT requestPicked(std::clamp(request + (key == Qt::Key_Up || key == Qt::Key_Left ? -1 : 1), 0, last));
     else if (last >= 0 && (key == Qt::Key_Return || key == Qt::Key_Enter))
         Q_EMIT requestPicked(std::max(request, 0));
@@ -175,7 +167,7 @@ int OverviewView::itemCount() const
 QString OverviewView::itemText(int item) const
 {
     if (itemCount() == 1)
-        return tr("Press Run to see the clients, workers and database file here.");
+        return {};
     const TimelineModel &model = *m_picture.model;
     if (m_picture.hidesOutcomes)
         return item > 0 ? requestTitle(model, item - 1) : accessibleName();
@@ -202,8 +194,7 @@ QRect OverviewView::itemRect(int item) const
 void OverviewView::retranslate()
 {
     setAccessibleName(tr("Requests"));
-    setWhatsThis(tr("One cell for each request. Click one, or use the arrow keys, to see its trace. In traffic, the keys 1 to 9 "
-                    "kill a worker."));
+    setWhatsThis(tr("One cell for each request. Click one, or use the arrow keys, to see its trace."));
 }
 
 } // namespace retrylab

@@ -7,7 +7,7 @@
 
 namespace retrylab {
 
-/// Shows the overview of a RunPicture: the system before a run, the picture of traffic, or the cells above a trace.
+/// Shows the overview of a RunPicture: the grid of traffic, or the cells above a trace.
 class OverviewView final : public QWidget, public AccessibleItemList
 {
     Q_OBJECT
@@ -36,7 +36,6 @@ public:
 Q_SIGNALS:
     /// -1 returns to all requests.
     void requestPicked(int request);
-    void killRequested(int worker);
 
 protected:
     bool event(QEvent *event) override;

@@ -6,7 +6,6 @@
 #include "views/timeline/model/timelinemodel.h"
 #include "views/timeline/requestlabels.h"
 #include "views/timeline/trafficgrids.h"
-#include "views/timeline/workerstrip.h"
 
 namespace retrylab {
 
@@ -34,16 +33,15 @@ bool offersHistogram(const Experiment &run)
 Scene layOutRequestHeading(const TimelineModel &model, const SceneFont &font, SceneOptions options, int request)
 {
     Scene scene;
-    if (options.isPresented && options.showsWorkers) // Like the smallest text of the trace, which needs the room.
+    if (options.isPresented) // Like the smallest text of the trace, which needs the room.
         scene.scale = std::min(1.0, kPresentedStripScale * options.wantedScale);
     options.size /= scene.scale;
     const Moment now = model.momentAt(options.position);
     const bool hasCells = hasFewRequests(model.experiment());
     const qreal line = font.em() * kRequestTitlePitch, width = options.size.width() - 2;
     const TrafficSummary summary = summarizeTraffic(now);
-    qreal top = hasCells ? TrafficGrids({summary}, font, width).addStrip(scene, request, options) : 0;
-    if (options.showsWorkers)
-        top += addWorkerStrip(scene, top, model, now, font, options);
+    const bool showsCells = hasCells && !options.omitsCells;
+    const qreal top = showsCells ? TrafficGrids({summary}, font, width).addStrip(scene, request, options) : 0;
     scene.size = {options.size.width(), top + line};
 
     qreal x = 1;
@@ -66,7 +64,7 @@ Scene layOutRequestHeading(const TimelineModel &model, const SceneFont &font, Sc
                                                              : stateName(state);
     addText(TimelineText::tr("%1: %2").arg(requestTitle(model, request), status), sceneTone(stateTone(state)));
     if (const QString hint = TimelineText::tr("Click a cell for another request");
-        hasCells && options.isInteractive && !options.isPresented && summary.cells.size() > 1 && x + font.width(hint) < width)
+        showsCells && options.isInteractive && !options.isPresented && summary.cells.size() > 1 && x + font.width(hint) < width)
         addText(hint, Tone::Dim);
     return scene;
 }

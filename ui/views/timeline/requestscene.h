@@ -14,7 +14,7 @@ bool hasTrafficPicture(const Experiment &run);
 bool offersHistogram(const Experiment &run);
 
 /// What stands above the trace of one of several requests: its title, with the cells of all if there are few, and otherwise
-/// with a link back to them. In the Lab, the workers stand between the two.
+/// with a link back to them.
 Scene layOutRequestHeading(const TimelineModel &model, const SceneFont &font, SceneOptions options, int request);
 
 } // namespace retrylab

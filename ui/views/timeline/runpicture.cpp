@@ -3,7 +3,6 @@
 #include "trace/tracescope.h"
 #include "views/timeline/model/timelinemodel.h"
 #include "views/timeline/requestscene.h"
-#include "views/timeline/systemscene.h"
 #include "views/timeline/trafficscene.h"
 
 namespace retrylab {
@@ -37,7 +36,7 @@ bool RunPicture::hasTrace() const
 
 bool RunPicture::hasOverview() const
 {
-    return !hasTrace() || hasSeveralOperations(lastKnownMoment());
+    return !isBeforeFirstRun() && (!hasTrace() || hasSeveralOperations(lastKnownMoment()));
 }
 
 int RunPicture::tracedRequest() const
@@ -48,6 +47,21 @@ int RunPicture::tracedRequest() const
     if (selectedRequest >= 0 && selectedRequest < model->requests().rows().size())
         return selectedRequest;
     return expectedRequest >= 0 && expectedRequest < known.assessment().requestCount() ? expectedRequest : defaultRequest(known);
+}
+
+int RunPicture::tracedClient() const
+{
+    if (!hasTrace() || model->experiment().sharedRequest)
+        return selectedClient;
+    const int request = tracedRequest();
+    return request < 0 ? -1 : model->requests().rows()[request].client;
+}
+
+SystemDiagram RunPicture::diagram() const
+{
+    if (isBeforeFirstRun() || model->experiment().clients == 0)
+        return introductoryDiagram();
+    return model->diagramAt(position, traceOptions.fileName, tracedClient());
 }
 
 RunTrace RunPicture::trace() const
@@ -61,14 +75,12 @@ Scene RunPicture::overview(const SceneFont &font, SceneOptions options) const
 {
     if (options.size.width() < font.em() || !hasOverview())
         return {};
-    if (isBeforeFirstRun())
-        return layOutSystem(font, options);
     options.position = std::min<qsizetype>(position, model->eventCount());
-    options.fileName = traceOptions.fileName;
-    options.showsWorkers = showsWorkers && options.isInteractive && hasSeveralOperations(model->experiment());
+    const Experiment &run = model->experiment();
+    const bool hasBoxForEach = !run.sharedRequest && run.requestsEach == 1 && run.clients <= SystemDiagram::maxClients;
+    options.omitsCells = hasLargeDiagram && hasBoxForEach && model->requests().rows().size() <= run.clients;
     options.hidesOutcomes = hidesOutcomes;
     options.traffic = traffic;
-    options.traffic.canKill = traffic.canKill && options.isInteractive && !hidesKillButtons;
     return hasTrace() ? layOutRequestHeading(*model, font, options, tracedRequest()) : layOutTraffic(*model, font, options);
 }
 

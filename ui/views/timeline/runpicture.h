@@ -1,5 +1,6 @@
 #pragma once
 
+#include "diagram/systemdiagram.h"
 #include "trace/runtracebuilder.h"
 #include "views/timeline/scene.h"
 
@@ -15,26 +16,29 @@ struct RunPicture
     bool hidesLaterRows = false;   ///< Otherwise the rows after `position` are there to be selected.
     bool followsRun = false;       ///< The window shows each event as it comes.
     int selectedRequest = -1;      ///< By its number in the assessment.
+    int selectedClient = -1;       ///< In a race.
     int expectedRequest = -1;      ///< The default of a presented run, whose trace must not change between clicks.
-    bool showsWorkers = false;     ///< If the settings give the run several requests.
     bool hidesOutcomes = false;    ///< A question is open.
-    bool hidesKillButtons = false; ///< On a slide.
+    bool hasLargeDiagram = false; ///< Its clients then stand for the cells of a few requests.
     TrafficOptions traffic = {};
     TraceOptions traceOptions = {};
 
+    bool isBeforeFirstRun() const;
     /// False before the first run, and for traffic until a request is selected. A large race is like traffic while it is
     /// followed, because its rows would pass too quickly to read.
     bool hasTrace() const;
     bool hasOverview() const;
     /// The selected request, or the default one. -1 before the first is sent.
     int tracedRequest() const;
+    /// The client that has sent it, unless they all have.
+    int tracedClient() const;
 
+    SystemDiagram diagram() const;
     RunTrace trace() const;
     /// With a trace, it is only as high as it has to be: the cells of the requests, and the title of the traced one.
     Scene overview(const SceneFont &font, SceneOptions options) const;
 
 private:
-    bool isBeforeFirstRun() const;
     Moment lastKnownMoment() const;
 };
 

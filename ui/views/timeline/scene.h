@@ -16,14 +16,17 @@ namespace retrylab {
 /// What a click on a shape selects.
 struct ShapeSource
 {
-    int row = -1;    ///< The request that it opens, or -1.
-    int worker = -1; ///< The worker that it kills, or -1.
+    int row = -1; ///< The request that it opens, or -1.
 };
 
 struct SceneShape
 {
     enum class Kind : quint8 {
         Box,   ///< A rounded rectangle, with optional text.
+        Button,
+        Pill, ///< A filled Box, with its text in the background colour.
+        Cylinder,
+        Padlock,
         Frame, ///< A background that groups other shapes.
         Cell,  ///< A small square-cornered box, with optional text.
         Bar,   ///< A solid rectangle, with optional text in the background colour.
@@ -44,7 +47,12 @@ struct SceneShape
     QString toolTip = {};
     qreal textScale = 1;
     bool isOutlined = false; ///< As if it were selected.
+    bool isBold = false, isStruck = false;
 
+    static constexpr qreal cylinderLid = 0.7; ///< In lines of text.
+
+    /// The tone whose font its text has.
+    Tone weight() const { return isBold ? Tone::Bad : tone; }
     bool isLine() const { return kind == Kind::Line || kind == Kind::Arrow; }
     QRectF bounds() const { return isLine() ? QRectF(line.p1(), line.p2()).normalized() : rect; }
 };
@@ -98,7 +106,6 @@ struct TrafficOptions
 {
     Baseline baseline = {};
     std::optional<bool> showsHistogram = {}; ///< By default, at the end of a run about backoff or jitter.
-    bool canKill = false;                    ///< Makes each process a target for clicks.
 
     bool operator==(const TrafficOptions &) const = default;
 };
@@ -108,7 +115,6 @@ struct SceneOptions
 {
     QSizeF size;            ///< In pixels. A height of 0 lets the scene be as high as it needs.
     qsizetype position = 0; ///< The number of events that have happened.
-    QString fileName = {};
     qreal maxScale = 1;
     bool isInteractive = false; ///< Adds hints about clicking.
     bool isPresented = false;
@@ -117,8 +123,8 @@ struct SceneOptions
     qreal wantedScale = 0;          ///< For an audience.
     qsizetype expectedRequests = 0; ///< Of a presented run with many, whose cells then keep their places. 0: unknown.
 
-    bool showsWorkers = false;  ///< Above the trace of one of several requests.
-    bool hidesOutcomes = false; ///< A question is open, so the cells there have no state.
+    bool hidesOutcomes = false; ///< A question is open, so the cells above a trace have no state.
+    bool omitsCells = false;    ///< Above a trace.
 
     bool hasHeight() const { return size.height() > 0; }
 };

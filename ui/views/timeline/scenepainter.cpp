@@ -4,6 +4,7 @@
 #include "widgets/theme.h"
 
 #include <QPainter>
+#include <QPainterPath>
 
 #include <algorithm>
 #include <cmath>
@@ -58,10 +59,18 @@ private:
         const qreal radius = m_font.em() * 0.25;
         switch (shape.kind) {
         case SceneShape::Kind::Box:
-            m_painter.setPen(QPen(ink, shape.tone == Tone::Bad ? 1.5 : 1, style));
+            m_painter.setPen(highlighted ? QPen(m_colors.transaction, 2.5) : QPen(ink, shape.tone == Tone::Bad ? 1.5 : 1, style));
             m_painter.setBrush(fill);
             m_painter.drawRoundedRect(shape.rect, radius, radius);
             break;
+        case SceneShape::Kind::Button:
+        case SceneShape::Kind::Pill:
+            m_painter.setPen(QPen(ink, 1));
+            m_painter.setBrush(shape.kind == SceneShape::Kind::Pill ? ink : m_colors.base);
+            m_painter.drawRoundedRect(shape.rect, radius, radius);
+            break;
+        case SceneShape::Kind::Cylinder: paintCylinder(shape.rect, ink, fill); break;
+        case SceneShape::Kind::Padlock: paintPadlock(m_painter, shape.rect.center(), shape.rect.width() / 2, ink); break;
         case SceneShape::Kind::Frame:
             m_painter.setPen(QPen(blended(ink, fill, shape.tone == Tone::Faint ? 1 : 0.5), 1, style));
             m_painter.setBrush(fill);
@@ -88,8 +97,25 @@ private:
             break;
         case SceneShape::Kind::Arrow: paintArrow(shape, QPen(ink, shape.lineWidth, style, Qt::FlatCap)); break;
         }
+        const bool isFilled = shape.kind == SceneShape::Kind::Bar || shape.kind == SceneShape::Kind::Pill;
         if (!shape.text.isEmpty())
-            paintText(shape, shape.kind == SceneShape::Kind::Bar ? m_colors.base : ink);
+            paintText(shape, isFilled ? m_colors.base : ink);
+        if (shape.isStruck) {
+            m_painter.setPen(QPen(ink, 1.2));
+            m_painter.drawLine(QLineF(shape.rect.left(), shape.rect.center().y(), shape.rect.right(), shape.rect.center().y()));
+        }
+    }
+
+    void paintCylinder(const QRectF &rect, const QColor &ink, const QColor &fill)
+    {
+        const QRectF lid(rect.topLeft(), QSizeF(rect.width(), m_font.em() * SceneShape::cylinderLid));
+        QPainterPath body({lid.left(), lid.center().y()});
+        body.arcTo(lid.translated(0, rect.height() - lid.height()), 180, 180);
+        body.lineTo(lid.right(), lid.center().y());
+        m_painter.setPen(QPen(ink, 1));
+        m_painter.setBrush(fill);
+        m_painter.drawPath(body);
+        m_painter.drawEllipse(lid);
     }
 
     /// Faster than an antialiased fill, which matters for hundreds of cells.
@@ -116,7 +142,7 @@ private:
     void paintText(const SceneShape &shape, const QColor &ink)
     {
         m_painter.setPen(ink);
-        m_painter.setFont(m_font.font(shape.tone));
+        m_painter.setFont(m_font.font(shape.weight()));
         const bool isScaled = !qFuzzyCompare(shape.textScale, 1);
         const QTransform unscaled = m_painter.transform();
         if (const QPointF centre = shape.rect.center(); isScaled)
@@ -127,7 +153,7 @@ private:
         const QStringList lines = shape.text.split(u'\n');
         qreal baseline = shape.rect.center().y() - m_font.em() * qreal(lines.size()) / 2 + m_font.ascent();
         for (const QString &line : lines) {
-            m_painter.drawText(QPointF(shape.rect.center().x() - m_font.width(line, shape.tone) / 2, baseline), line);
+            m_painter.drawText(QPointF(shape.rect.center().x() - m_font.width(line, shape.weight()) / 2, baseline), line);
             baseline += m_font.em();
         }
         if (isScaled)

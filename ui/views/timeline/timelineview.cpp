@@ -4,6 +4,7 @@
 #include "support/platform/death.h"
 #include "trace/tracescope.h"
 #include "views/explanation/whypanel.h"
+#include "views/timeline/diagramview.h"
 #include "views/timeline/overviewview.h"
 #include "views/timeline/trafficgrids.h"
 #include "views/trace/traceview.h"
@@ -17,19 +18,25 @@ namespace retrylab {
 namespace {
 constexpr int kRefreshMs = 250;                      ///< Numbers that change more often cannot be read.
 constexpr int kFastRefreshMs = 100, kFastBatch = 40; ///< For runs that deliver this many events at a time.
+// In lines of text.
+constexpr qreal kLargeDiagramHeight = 14.7, kUsualDiagramWidth = 36, kLeastHeightForLargeDiagram = 11;
+constexpr qreal kMostDiagramShare = 0.56; ///< Of the view's height, if something stands below it.
 } // namespace
 
 TimelineView::TimelineView(QWidget *parent)
-    : QFrame(parent), m_picture{.model = &m_model, .position = 0, .followsRun = true}, m_overview(new OverviewView(m_picture)),
-      m_trace(new TraceView)
+    : QFrame(parent), m_picture{.model = &m_model, .position = 0, .followsRun = true}, m_diagram(new DiagramView),
+      m_overview(new OverviewView(m_picture)), m_trace(new TraceView)
 {
     setFrameShape(QFrame::StyledPanel);
     setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Expanding);
     auto *layout = new QVBoxLayout(this);
     layout->setContentsMargins({});
     layout->setSpacing(0);
+    layout->addWidget(m_diagram);
     layout->addWidget(m_overview, 1);
     layout->addWidget(m_trace, 1);
+    layout->addStretch();
+    m_overview->hide();
     m_trace->hide();
     m_trace->setToolTips([this](const TraceRow &row) { return toolTipOf(row); });
 
@@ -45,7 +52,7 @@ TimelineView::TimelineView(QWidget *parent)
         openRequest(request);
         Q_EMIT requestPicked(request);
     });
-    connect(m_overview, &OverviewView::killRequested, this, &TimelineView::killRequested);
+    connect(m_diagram, &DiagramView::actionChosen, this, &TimelineView::act);
     m_refresh.setSingleShot(true);
     connect(&m_refresh, &QTimer::timeout, this, &TimelineView::invalidate);
 }
@@ -56,7 +63,9 @@ void TimelineView::setTimeline(const Timeline *timeline)
     m_given.reset();
     m_model = TimelineModel(timeline);
     m_eventCount = m_picture.position = timeline ? timeline->events().size() : 0;
-    m_picture.selectedRequest = -1;
+    m_picture.selectedRequest = m_picture.selectedClient = -1;
+    m_wantsFolded.reset();
+    m_diagram->closeMenu();
     m_trace->setSelectedAttempt(-1, 0);
     m_overview->resetHeight();
     refreshExpectation();
@@ -92,6 +101,7 @@ void TimelineView::setPosition(qsizetype count)
         return invalidate();
     m_trace->setPosition(count);
     m_overview->refresh();
+    refreshDiagram();
 }
 
 QList<qsizetype> TimelineView::rowPositions() const
@@ -179,10 +189,45 @@ void TimelineView::setTrafficOptions(const TrafficOptions &options)
         invalidate();
 }
 
-void TimelineView::setKillButtonsShown(bool shown)
+void TimelineView::setOffers(const DiagramOffers &offers)
 {
-    m_picture.hidesKillButtons = !shown;
+    if (std::exchange(m_offers, offers) != offers && !m_isStale)
+        refreshDiagram();
+}
+
+void TimelineView::setControlsShown(bool shown)
+{
+    m_showsControls = shown;
     invalidate();
+}
+
+void TimelineView::setCovered(bool isCovered)
+{
+    if (std::exchange(m_isCovered, isCovered) != isCovered)
+        invalidate();
+}
+
+void TimelineView::act(const DiagramAction &action)
+{
+    if (action.kind == DiagramAction::Kind::Select)
+        return pickClient(action.choice.index);
+    if (action.kind != DiagramAction::Kind::Fold) {
+        Q_EMIT actionChosen(action);
+        return;
+    }
+    m_wantsFolded = !isFolded();
+    invalidate();
+}
+
+/// Shows the trace of its current request.
+void TimelineView::pickClient(int client)
+{
+    const Moment now = m_timeline->at(position());
+    if (!now.experiment().sharedRequest && pickRequest(now.assessment().indexOf(now.clients().value(client).request)))
+        return;
+    m_picture.selectedClient = client;
+    refreshExpectation();
+    Q_EMIT m_trace->attemptPicked(client, 0);
 }
 
 void TimelineView::setPresented(bool isPresented)
@@ -217,7 +262,6 @@ void TimelineView::refreshExpectation()
         model.update();
         const RunPicture expected{.model = &model,
                                   .selectedRequest = m_picture.selectedRequest,
-                                  .showsWorkers = m_picture.showsWorkers,
                                   .traceOptions = {.fileName = m_picture.traceOptions.fileName}};
         trace = expected.hasTrace() ? expected.trace() : RunTrace();
         m_picture.expectedRequest = expected.tracedRequest();
@@ -246,21 +290,68 @@ void TimelineView::refresh() const
     if (!std::exchange(m_isStale, false))
         return;
     m_model.update();
-    const bool hasTrace = m_given || m_picture.hasTrace(), hadFocus = m_trace->hasFocus();
-    const bool hasEnded = m_given ? m_given->hasEnded
-                                  : m_model.hasEnded() && (!m_picture.hidesLaterRows || position() == m_eventCount);
-    const bool keepsFocus = hadFocus && m_eventCount == 0; // Until the first event of a new run.
-    m_overview->setVisible(!m_given && !keepsFocus && m_picture.hasOverview());
+    const bool hasTrace = !m_isCovered && (m_given || m_picture.hasTrace()), hadFocus = m_trace->hasFocus();
+    const bool keepsFocus = hadFocus && m_eventCount == 0 && !m_isCovered; // Until the first event of a new run.
+    if (std::exchange(m_picture.hasLargeDiagram, m_hasDiagram && !isFolded()) != m_picture.hasLargeDiagram)
+        m_overview->resetHeight();
+    m_overview->setVisible(!m_given && !m_isCovered && m_picture.hasOverview());
     m_overview->refresh();
+    refreshDiagram();
     if (hadFocus && !hasTrace && !keepsFocus)
-        m_overview->setFocus();
+        m_overview->isHidden() ? m_diagram->setFocus() : m_overview->setFocus();
     m_trace->setVisible(hasTrace || keepsFocus);
     m_trace->setPosition(position());
     m_trace->setTrace(m_given    ? m_given->trace
                       : hasTrace ? m_picture.trace()
                                  : RunTrace(),
-                      m_picture.hidesLaterRows ? position() : m_eventCount, hasEnded);
+                      m_picture.hidesLaterRows ? position() : m_eventCount, showsEnd());
     layout()->activate();
+}
+
+bool TimelineView::showsEnd() const
+{
+    if (m_given)
+        return m_given->hasEnded;
+    return m_model.hasEnded() && (!m_picture.hidesLaterRows || position() == m_eventCount);
+}
+
+/// At the verdict it would repeat the trace, unless a delayed message can still be delivered.
+bool TimelineView::isFolded() const
+{
+    if (m_isCovered || m_picture.isBeforeFirstRun())
+        return false;
+    const bool isOver = showsEnd() && m_timeline->latest().onTheWay().isEmpty();
+    return m_wantsFolded.value_or(isOver || height() < kLeastHeightForLargeDiagram * fontMetrics().height());
+}
+
+void TimelineView::refreshDiagram() const
+{
+    const bool isOfOtherProgram = !m_picture.isBeforeFirstRun() && m_model.experiment().clients == 0;
+    m_diagram->setVisible(m_hasDiagram && !m_given && !isOfOtherProgram);
+    if (m_diagram->isHidden())
+        return;
+    const SystemDiagram diagram = m_picture.diagram();
+    const bool hasRun = !m_picture.isBeforeFirstRun();
+    const bool canFold = hasRun && !m_isCovered && (m_wantsFolded || showsEnd());
+    m_diagram->setDiagram(m_isCovered ? diagram.covered() : diagram,
+                          {.offers = m_offers,
+                           .selectedClient = m_isCovered ? -1 : m_picture.tracedClient(),
+                           .isFolded = isFolded(),
+                           .canFold = canFold,
+                           .showsControls = m_showsControls,
+                           .isPresented = m_picture.hidesLaterRows},
+                          m_isAnimated);
+    const qreal em = fontMetrics().height();
+    const qreal usual = kLargeDiagramHeight * em * std::max(1.0, width() / (kUsualDiagramWidth * em));
+    const bool isAlone = m_isCovered || !hasRun || (m_picture.hidesLaterRows && position() <= 1);
+    const qreal large = std::min(usual, contentsRect().height() * (isAlone ? 1 : kMostDiagramShare));
+    m_diagram->setWantedHeight(m_diagram->isFolded() ? m_diagram->foldedHeight() : int(large));
+}
+
+DiagramView &TimelineView::diagramView() const
+{
+    refresh();
+    return *m_diagram;
 }
 
 TraceView &TimelineView::traceView() const
@@ -281,6 +372,7 @@ RunPicture TimelineView::figurePicture() const
     RunPicture picture = m_picture;
     picture.expectedRequest = m_picture.tracedRequest();
     picture.hidesLaterRows = true;
+    picture.hasLargeDiagram = false;
     picture.traceOptions.reservedLanes.clear();
     return picture;
 }
@@ -309,9 +401,6 @@ QString TimelineView::toolTipOf(const TraceRow &row) const
         text += u'\n' + tr("Process ID: %1").arg(pid); // See masked().
     if (event.kind == EventKind::Killed && !event.powerCut)
         text += u'\n' + tr("Cause of exit: %1").arg(deathText(event.signal));
-    if (m_offersMessageFaults && (row.arrow == TraceRow::Arrow::Delivered || row.arrow == TraceRow::Arrow::Sent) &&
-        row.isMessage())
-        text += u'\n' + tr("Click to drop, duplicate or delay this message.");
     return text;
 }
 
@@ -327,6 +416,10 @@ bool TimelineView::event(QEvent *event)
     if (event->type() == QEvent::LanguageChange || event->type() == QEvent::FontChange ||
         (event->type() == QEvent::Resize && m_picture.hidesLaterRows))
         refreshExpectation();
+    if (event->type() == QEvent::Resize) {
+        m_isStale = true;
+        refresh();
+    }
     return QFrame::event(event);
 }
 

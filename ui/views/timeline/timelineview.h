@@ -1,5 +1,6 @@
 #pragma once
 
+#include "diagram/diagramactions.h"
 #include "narration/why.h"
 #include "views/timeline/model/timelinemodel.h"
 #include "views/timeline/runpicture.h"
@@ -9,11 +10,12 @@
 
 namespace retrylab {
 
+class DiagramView;
 class OverviewView;
 class TraceView;
 class WhyPanel;
 
-/// What happened in a run: the trace of the selected request, below an overview if the run has several.
+/// What happened in a run: the diagram, an overview if the run has several requests, and the trace of the selected one.
 class TimelineView final : public QFrame
 {
     Q_OBJECT
@@ -53,21 +55,25 @@ public:
     int tracedRequest() const;
 
     void setTrafficOptions(const TrafficOptions &options);
-    void setKillButtonsShown(bool shown);
+    /// What the user may do on the diagram, at the current position.
+    void setOffers(const DiagramOffers &offers);
+    /// A slide hides the diagram's buttons. Its keys still work.
+    void setControlsShown(bool shown);
+    /// Shows only what the clients know.
+    void setCovered(bool isCovered);
+    void setAnimated(bool isAnimated) { m_isAnimated = isAnimated; }
+    void omitDiagram() { m_hasDiagram = false; }
     /// For an audience, the text is large, and the rows after the position are hidden.
     void setPresented(bool isPresented);
     /// The run that a presented one is expected to become. Its rows and its `requests` cells keep their room from the start.
     void setExpectedRun(const Recording &run, qsizetype requests);
-    /// Makes tooltips say that a message can be dropped, duplicated or delayed.
-    void offerMessageFaults() { m_offersMessageFaults = true; }
-    /// Adds the strip of workers above the trace of one of several requests.
-    void showWorkers() { m_picture.showsWorkers = true; }
     /// Shows it under the last row of the trace, or hides it.
     void setExplanation(const std::optional<Why> &why);
     /// The title of the database lane.
     void setFileName(const QString &name);
 
-    /// Both parts are up to date when they are returned. One that is not in use is hidden.
+    /// The parts are up to date when they are returned. One that is not in use is hidden.
+    DiagramView &diagramView() const;
     TraceView &traceView() const;
     OverviewView &overview() const;
     /// The same moment and request for a figure, without later rows.
@@ -83,7 +89,8 @@ Q_SIGNALS:
     void attemptPicked(int client, int tryNo);
     /// -1 clears the selection.
     void requestPicked(int request);
-    void killRequested(int worker);
+    /// Any but those that the view carries out itself: selecting and folding.
+    void actionChosen(const retrylab::DiagramAction &action);
 
 protected:
     bool event(QEvent *event) override;
@@ -92,13 +99,18 @@ protected:
 private:
     void invalidate();
     void refresh() const;
+    void refreshDiagram() const;
+    bool isFolded() const;
+    bool showsEnd() const;
+    void act(const DiagramAction &action);
+    void pickClient(int client);
     void refreshExpectation();
     RunPicture figurePicture() const;
     QString toolTipOf(const TraceRow &row) const;
 
     const Timeline *m_timeline = nullptr;
     mutable TimelineModel m_model; ///< It catches up on demand, so that a hidden view costs nothing.
-    RunPicture m_picture;
+    mutable RunPicture m_picture;
     qsizetype m_eventCount = 0;
 
     struct GivenTrace
@@ -112,8 +124,11 @@ private:
     Timeline m_expectedRun;
     qsizetype m_expectedRequests = 0;
     int m_askedRequest = -1;
-    bool m_offersMessageFaults = false;
+    DiagramOffers m_offers;
+    std::optional<bool> m_wantsFolded; ///< The user's choice for this run.
+    bool m_hasDiagram = true, m_showsControls = true, m_isCovered = false, m_isAnimated = false;
     mutable bool m_isStale = true;
+    DiagramView *m_diagram;
     OverviewView *m_overview;
     TraceView *m_trace;
     std::optional<Why> m_why;

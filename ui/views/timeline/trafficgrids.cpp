@@ -146,14 +146,14 @@ qreal TrafficGrids::addStrip(Scene &scene, int outlined, const SceneOptions &opt
         legendHeight = addLegend(legend, 0, entries, {});
         spare = m_width - legend.shapes.constLast().rect.right();
         isBeside = legendHeight < height && spare > left + qreal(run.cells.size()) * pitch + em;
-        if (isBeside || !options.showsWorkers)
+        if (isBeside || !options.isInteractive)
             break;
         legend = {};
     }
     for (SceneShape &shape : legend.shapes)
         shape.rect.translate(isBeside ? QPointF(spare, 0) : QPointF(0, height));
     scene.shapes += legend.shapes;
-    return isBeside || options.showsWorkers ? height : height + legendHeight;
+    return isBeside || options.isInteractive ? height : height + legendHeight;
 }
 
 void TrafficGrids::addCaption(Scene &scene, qsizetype run, qreal top) const

@@ -22,7 +22,7 @@ public:
     /// Only the cells of the last run can be selected.
     void addTo(Scene &scene, qreal top, qreal height) const;
     /// Instead of addTo(), for a few requests: only the cells, with one of them outlined, and their legend. Returns the height.
-    /// Above the workers, it is one line high, and the legend has only the most notable states that fit.
+    /// In the window, it is one line high, and the legend has only the most notable states that fit.
     qreal addStrip(Scene &scene, int outlined, const SceneOptions &options) const;
 
 private:

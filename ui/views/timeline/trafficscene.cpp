@@ -2,7 +2,6 @@
 
 #include "views/timeline/attempthistogram.h"
 #include "views/timeline/model/timelinemodel.h"
-#include "views/timeline/trafficdiagram.h"
 #include "views/timeline/trafficgrids.h"
 
 #include <algorithm>
@@ -25,15 +24,12 @@ Scene layOutTraffic(const TimelineModel &model, const SceneFont &font, const Sce
     const Moment now = model.momentAt(options.position);
     const QList<TrafficSummary> runs = withBaseline(options.traffic.baseline, summarizeTraffic(now));
     const bool hasHistogram = options.traffic.showsHistogram.value_or(now.hasEnded() && isAboutRetryTiming(runs));
-    // With expected requests, the room above the cells stays, for the system or for the histogram.
-    const qsizetype expected = options.expectedRequests;
-    const bool hasTop = expected > 0 || !(hasHistogram || now.hasEnded());
-    qreal extra = hasTop ? em * trafficDiagramHeight + gap : hasHistogram ? em * kMinTrafficHistogram + gap : 0;
+    qreal extra = hasHistogram ? em * kMinTrafficHistogram + gap : 0;
 
     Scene scene;
     scene.scale = std::min(options.maxScale, std::max(options.minScale, options.size.width() / (em * kTrafficWidth)));
     const auto layOutGrids = [&] {
-        return TrafficGrids(runs, font, options.size.width() / scene.scale - 2, expected,
+        return TrafficGrids(runs, font, options.size.width() / scene.scale - 2, options.expectedRequests,
                             options.isInteractive && !options.isPresented);
     };
     if (options.hasHeight()) {
@@ -50,26 +46,17 @@ Scene layOutTraffic(const TimelineModel &model, const SceneFont &font, const Sce
     const TrafficGrids grids = layOutGrids();
     scene.size = QSizeF(options.size.width() / scene.scale,
                         options.hasHeight() ? options.size.height() / scene.scale : extra + grids.preferredHeight());
-    if (hasTop && options.hasHeight())
-        extra += std::clamp((scene.size.height() - extra - grids.minHeight()) / 5, 0.0, 3 * em);
-    if (hasHistogram && !hasTop)
+    if (hasHistogram)
         extra = std::clamp(scene.size.height() - grids.preferredHeight(), extra, em * kMaxTrafficHistogram);
 
-    const qreal gridHeight = scene.size.height() - extra, right = scene.size.width() - 1;
-    grids.addTo(scene, hasTop ? extra : 0, gridHeight);
-    if (hasTop && !hasHistogram) {
-        addTrafficDiagram(scene, QRectF(1, 0, right - 1, extra - gap), model, now, runs.constLast().cells, font, options);
-        scene.shapes << SceneShape{.kind = SceneShape::Kind::Line,
-                                   .tone = Tone::Faint,
-                                   .line = QLineF(1, extra - gap / 2, right, extra - gap / 2),
-                                   .lineWidth = 1};
-    }
+    const qreal gridHeight = scene.size.height() - extra;
+    grids.addTo(scene, 0, gridHeight);
     if (hasHistogram) {
         QList<AttemptTimes> times{attemptTimes(model, options.position)};
         if (runs.size() > 1)
             times.prepend(runs.constFirst().times);
         for (qsizetype run = 0; run < runs.size(); ++run)
-            addAttemptHistogram(scene, grids.columnOf(run, hasTop ? 0 : gridHeight + gap, extra - gap), times[run], times, font);
+            addAttemptHistogram(scene, grids.columnOf(run, gridHeight + gap, extra - gap), times[run], times, font);
     }
     return scene;
 }

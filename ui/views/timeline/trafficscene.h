@@ -6,7 +6,7 @@ namespace retrylab {
 
 class TimelineModel;
 
-/// The picture of the system while it runs, and the grids of its requests. Histograms replace the picture.
+/// The grids of the requests of a run and of its baseline, with any histograms below them.
 Scene layOutTraffic(const TimelineModel &model, const SceneFont &font, const SceneOptions &options);
 
 } // namespace retrylab

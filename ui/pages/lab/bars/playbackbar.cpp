@@ -1,6 +1,5 @@
 #include "pages/lab/bars/playbackbar.h"
 
-#include "pages/lab/bars/deliverybar.h"
 #include "pages/lab/state/playbackmodel.h"
 #include "widgets/card.h"
 #include "widgets/reservedplace.h"
@@ -15,7 +14,7 @@ using namespace Qt::StringLiterals;
 namespace retrylab {
 
 PlaybackBar::PlaybackBar(PlaybackModel &playback, QSlider *slider)
-    : m_playback(playback), m_messages(new DeliveryBar), m_backToLive(new QPushButton), m_toResult(new QPushButton),
+    : m_playback(playback), m_backToLive(new QPushButton), m_toResult(new QPushButton),
       m_resume(new QPushButton), m_slider(slider), m_controls(new QWidget), m_forward(new QAction(this)),
       m_replay(new QAction(this))
 {
@@ -39,7 +38,6 @@ PlaybackBar::PlaybackBar(PlaybackModel &playback, QSlider *slider)
     controls->addWidget(slider, 1);
     QVBoxLayout *rows = makeColumnLayout(*this);
     rows->setSpacing(3);
-    rows->addWidget(m_messages, 0, Qt::AlignLeft); // Above the slider, so that it does not move when they appear.
     rows->addLayout(offers);
     rows->addWidget(m_controls);
 

@@ -8,7 +8,6 @@ class QSlider;
 
 namespace retrylab {
 
-class DeliveryBar;
 class PlaybackModel;
 
 /// The controls below the trace: the playback position, what can be done there, and room for the window's run controls.
@@ -20,7 +19,6 @@ public:
     /// Takes ownership of the slider.
     PlaybackBar(PlaybackModel &playback, QSlider *slider);
 
-    DeliveryBar &messages() const { return *m_messages; }
     QBoxLayout &runControlsPlace() const;
     /// The actions that move through the run, for the menu.
     QList<QAction *> playbackActions() const { return {m_forward, m_replay}; }
@@ -39,7 +37,6 @@ private:
     void retranslate();
 
     PlaybackModel &m_playback;
-    DeliveryBar *m_messages;
     QAbstractButton *m_backToLive, *m_toResult, *m_resume;
     QSlider *m_slider;
     QWidget *m_controls;

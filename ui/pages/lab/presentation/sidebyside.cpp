@@ -72,6 +72,7 @@ QBoxLayout *SideBySide::makeColumn(int run)
     column->addWidget(side.headline);
     column->addWidget(side.viewer.timelineView(), 1);
     column->addWidget(side.viewer.tables());
+    side.viewer.timelineView()->omitDiagram();
     side.viewer.timelineView()->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
     connect(&side.viewer, &RunViewer::positionPicked, this, [this, run](qsizetype position) { pickPosition(run, position); });
     connect(&side.viewer, &RunViewer::requestSelected, this, [this] { showMoment(m_columns); });

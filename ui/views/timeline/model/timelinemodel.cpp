@@ -28,4 +28,11 @@ RunTrace TimelineModel::trace(const Moment &now, const TraceOptions &options) co
     return m_trace.at(m_timeline->events(), m_index, now, options);
 }
 
+SystemDiagram TimelineModel::diagramAt(qsizetype count, const QString &fileName, int selectedClient) const
+{
+    count = std::clamp<qsizetype>(count, 1, m_eventCount);
+    const std::span<const Event> events(m_timeline->events().constData(), std::size_t(count));
+    return diagramOf({momentAt(count), events, m_slots, fileName, selectedClient});
+}
+
 } // namespace retrylab

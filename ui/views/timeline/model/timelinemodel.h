@@ -1,13 +1,14 @@
 #pragma once
 
+#include "diagram/systemdiagram.h"
+#include "diagram/workerslots.h"
 #include "model/history/timeline.h"
 #include "trace/runtracebuilder.h"
 #include "views/timeline/model/requestlog.h"
-#include "views/timeline/model/workerslots.h"
 
 namespace retrylab {
 
-/// What the trace and the traffic picture of a run need, derived from its events. It grows incrementally with the run.
+/// What the diagram, the trace and the cells of a run need, derived from its events. It grows incrementally with the run.
 class TimelineModel
 {
 public:
@@ -22,11 +23,11 @@ public:
     const Experiment &experiment() const { return m_timeline->experiment(); }
     bool hasEnded() const { return m_moment.hasEnded(); }
     const RequestLog &requests() const { return m_requests; }
-    const WorkerSlots &workerSlots() const { return m_slots; }
     /// The state after the first `count` events.
     Moment momentAt(qsizetype count) const { return count >= m_eventCount ? m_moment : m_timeline->at(count); }
     /// The trace up to one of those states.
     RunTrace trace(const Moment &now, const TraceOptions &options) const;
+    SystemDiagram diagramAt(qsizetype count, const QString &fileName, int selectedClient) const;
 
     /// Whether the clients stand for a message queue.
     bool isQueue() const { return experiment().design.isQueue(); }

@@ -1,4 +1,4 @@
-#include "views/timeline/model/workerslots.h"
+#include "diagram/workerslots.h"
 
 #include <algorithm>
 
@@ -6,8 +6,6 @@ namespace retrylab {
 
 void WorkerSlots::add(const Event &event, int index)
 {
-    if (event.kind == EventKind::Killed)
-        m_kills << index;
     if (event.kind == EventKind::WorkerStarted) {
         QList<QList<Occupant>> &places = event.relay ? m_relays : m_workers;
         const auto vacant = std::ranges::find_if(places, [](const QList<Occupant> &one) { return one.constLast().died >= 0; });
@@ -22,19 +20,18 @@ void WorkerSlots::add(const Event &event, int index)
     }
 }
 
-std::span<const int> WorkerSlots::killsBefore(qsizetype count) const
+QList<WorkerSlots::Occupant> WorkerSlots::at(bool isRelay, qsizetype count) const
 {
-    return {m_kills.constData(), std::size_t(std::ranges::lower_bound(m_kills, count) - m_kills.begin())};
-}
-
-WorkerSlots::Occupant WorkerSlots::at(bool isRelay, int slot, qsizetype count) const
-{
-    const QList<Occupant> place = (isRelay ? m_relays : m_workers).value(slot);
-    const qsizetype started = std::ranges::lower_bound(place, count, {}, &Occupant::started) - place.begin();
-    Occupant result = place.value(started - 1);
-    if (result.died >= count)
-        result.died = -1;
-    return result;
+    QList<Occupant> occupants;
+    for (const QList<Occupant> &place : isRelay ? m_relays : m_workers) {
+        const auto later = std::ranges::lower_bound(place, count, {}, &Occupant::started);
+        if (later == place.begin())
+            break;
+        Occupant &occupant = occupants.emplaceBack(*std::prev(later));
+        if (occupant.died >= count)
+            occupant.died = -1;
+    }
+    return occupants;
 }
 
 } // namespace retrylab
