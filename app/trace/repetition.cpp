@@ -2,13 +2,13 @@
 
 #include "support/i18n/contexts.h"
 #include "support/i18n/duration.h"
+#include "trace/tracecaptions.h"
 
 #include <algorithm>
 #include <span>
-#include <tuple>
-#include <utility>
 
-#include <QStringBuilder>
+#include <QMap>
+#include <QSet>
 
 namespace retrylab {
 
@@ -16,10 +16,14 @@ namespace {
 
 using RowSpan = std::span<const TraceRow>;
 
+bool changesOrCrashes(const TraceRow &row)
+{
+    return row.kind == TraceRow::Kind::Kill || (!row.change.isEmpty() && row.changeKind != TraceRow::Change::Unchanged);
+}
+
 bool mayBeShortened(const TraceRow &row)
 {
-    return !row.isHighlighted() && row.kind != TraceRow::Kind::Kill &&
-           (row.change.isEmpty() || row.changeKind == TraceRow::Change::Unchanged);
+    return !row.isHighlighted() && !changesOrCrashes(row);
 }
 
 /// The rows of the attempt that starts with the first of `rows`, up to anyone else's. Empty if none starts there.
@@ -86,6 +90,23 @@ bool isFinishedAttempt(RowSpan attempt)
     return attempt.size() > 1 && std::ranges::none_of(attempt.back().bars, isRunning);
 }
 
+/// "REPLAY job 1", or "6 × NEW, 2 × no reply". Replies of one kind are named without their results if those differ.
+QString repliesText(const QList<std::optional<Reply>> &replies, const Experiment &experiment)
+{
+    QMap<QString, QStringList> byKind;
+    for (const std::optional<Reply> &reply : replies) {
+        const QString caption = reply ? replyCaption(experiment, *reply) : TimelineText::tr("no reply");
+        byKind[caption.section(u':', 0, 0)] << caption;
+    }
+    QStringList parts;
+    for (const auto &[kind, captions] : byKind.asKeyValueRange()) {
+        const bool areEqual = captions.count(captions.constFirst()) == captions.size();
+        const QString text = areEqual ? QString(captions.constFirst()).replace(kind + u':', kind) : kind;
+        parts << (byKind.size() == 1 ? text : QStringLiteral("%1 × %2").arg(captions.size()).arg(text));
+    }
+    return parts.join(QStringLiteral(", "));
+}
+
 } // namespace
 
 void groupRepeatedAttempts(RunTrace &trace, bool isQueue)
@@ -112,36 +133,30 @@ void groupRepeatedAttempts(RunTrace &trace, bool isQueue)
     }
 }
 
-void mergeOtherClients(RunTrace &trace)
+void countOtherClients(RunTrace &trace, const Experiment &experiment, const QList<std::optional<Reply>> &replies, int lastEvent)
 {
-    const auto isOthers = [&trace](const TraceRow &row) { return trace.lanes[row.lane].owner == TraceLane::otherClients; };
-    const auto content = [](const TraceRow &row) {
-        return std::tie(row.kind, row.lane, row.caption, row.detail, row.change, row.proof);
-    };
+    if (replies.isEmpty())
+        return;
+    const int lane = int(std::ranges::find(trace.lanes, TraceLane::otherClients, &TraceLane::owner) - trace.lanes.begin());
+    QSet<QString> shownProofs;
+    for (const TraceRow &row : std::as_const(trace.rows)) {
+        if (row.lane != lane && row.isHighlighted())
+            shownProofs << row.proof;
+    }
     QList<TraceRow> kept;
-    QList<int> clients; // Of the last row.
-    kept.reserve(trace.rows.size());
-    for (TraceRow &row : trace.rows) {
-        if (kept.isEmpty() || !isOthers(row) || content(kept.constLast()) != content(row) || !mayBeShortened(row) ||
-            !mayBeShortened(kept.constLast()) || clients.contains(row.client)) {
-            clients.resize(1);
-            clients.first() = row.client;
-            kept << std::move(row);
-            continue;
-        }
-        clients << row.client;
-        kept.last().count = int(clients.size());
-        kept.last().lastEvent = row.lastEvent;
-        kept.last().client = -1;
+    for (const TraceRow &row : std::as_const(trace.rows)) {
+        const bool addsProof = row.isHighlighted() && !shownProofs.contains(row.proof);
+        if (addsProof)
+            shownProofs << row.proof;
+        if (row.lane != lane || addsProof || changesOrCrashes(row))
+            kept << row;
     }
-    const QString more = TimelineText::tr("%1 more"), moreWorkers = TimelineText::tr("%1 more workers");
-    for (TraceRow &row : kept) {
-        if (!isOthers(row))
-            continue;
-        const QString actor = std::exchange(row.actor, {});
-        const bool isOfWorkers = row.kind == TraceRow::Kind::Step;
-        row.caption = (row.count > 1 ? (isOfWorkers ? moreWorkers : more).arg(row.count) : actor) % u": " % row.caption;
-    }
+    kept.append({.kind = TraceRow::Kind::Others,
+                 .event = lastEvent,
+                 .lastEvent = lastEvent,
+                 .lane = lane,
+                 .caption = TimelineText::tr("%1 more: %2").arg(replies.size()).arg(repliesText(replies, experiment)),
+                 .count = int(replies.size())});
     trace.rows = std::move(kept);
 }
 

@@ -1,13 +1,17 @@
 #pragma once
 
+#include "model/events/event.h"
 #include "trace/runtrace.h"
 
-// The only two ways in which a trace is shortened. Both leave alone any row that changes something or proves a harm.
+#include <optional>
+
+// The only two ways in which a trace is shortened. Both leave alone any row that changes something or is a crash.
 namespace retrylab {
 
 /// Replaces two or more attempts that repeat the one before them, without another row in between, by one Group row.
 void groupRepeatedAttempts(RunTrace &trace, bool isQueue);
-/// Merges equal consecutive rows in the lane of the other clients, and puts the client or the count into their captions.
-void mergeOtherClients(RunTrace &trace);
+/// Replaces the rows of the clients without a column by one Others row at `lastEvent`. `replies` has what each of them received
+/// for its latest attempt. A highlighted row stays if no other row gives its part of the proof.
+void countOtherClients(RunTrace &trace, const Experiment &experiment, const QList<std::optional<Reply>> &replies, int lastEvent);
 
 } // namespace retrylab

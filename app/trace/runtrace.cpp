@@ -31,8 +31,6 @@ QString TraceLane::shortTitle() const
         return title.section(u' ', 0, 0);
     QString number = title;
     number.removeIf([](QChar character) { return !character.isDigit(); });
-    if (owner == otherClients)
-        return u'+' + number;
     if (title.isEmpty() || title.front().script() == QChar::Script_Latin)
         return title.left(1).toUpper() + number;
     // A Korean syllable is no abbreviation.
@@ -55,9 +53,16 @@ QString TraceRow::text(qsizetype position) const
     return change.isEmpty() ? whole : whole + QStringLiteral(" → ") + change;
 }
 
+int RunTrace::columnOf(const TraceRow &row) const
+{
+    const bool goesToWorker = row.kind == TraceRow::Kind::Request && row.target >= 0;
+    return lanes[goesToWorker ? row.target : row.lane].column;
+}
+
 int RunTrace::rowAt(qsizetype position) const
 {
-    return int(std::ranges::lower_bound(rows, position, {}, &TraceRow::event) - rows.begin()) - 1;
+    const int row = int(std::ranges::lower_bound(rows, position, {}, &TraceRow::event) - rows.begin()) - 1;
+    return row >= 0 && rows[row].kind == TraceRow::Kind::Others ? row - 1 : row;
 }
 
 int RunTrace::firstRowFrom(int event) const
@@ -74,7 +79,7 @@ int RunTrace::firstHighlightedRow() const
 
 RunTrace RunTrace::proofOnly() const
 {
-    RunTrace excerpt{lanes, {}, requests};
+    RunTrace excerpt{lanes, {}, requests, columns};
     qsizetype proofCount = 0;
     for (TraceRow row : rows) {
         const bool isCrash = row.kind == TraceRow::Kind::Kill || row.kind == TraceRow::Kind::PowerCut;

@@ -1,7 +1,7 @@
 #pragma once
 
 #include <QList>
-#include <QString>
+#include <QStringList>
 
 #include <limits>
 
@@ -11,15 +11,16 @@ namespace retrylab {
 struct TraceLane
 {
     enum class Kind : quint8 { Client, Worker, Relay, Database, Service };
-    static constexpr int otherClients = std::numeric_limits<int>::max();
+    static constexpr int otherClients = std::numeric_limits<int>::max(); ///< The owner for all clients without a column.
 
     Kind kind = Kind::Client;
     int owner = 0; ///< The client, also of a worker lane, or a number that identifies the service.
     int slot = 0;  ///< Tells concurrent attempts or relays apart.
     QString title = {};
     bool isShown = true; ///< False if it only reserves room for later rows.
+    int column = -1;     ///< In a race. With -1, its rows go across the columns.
 
-    /// "C2", "W" or "DB": what stands above the lane if it is thin.
+    /// "R2", "W" or "DB": what stands above the lane if it is thin.
     QString shortTitle() const;
     bool storesData() const { return kind == Kind::Database || kind == Kind::Service; }
 };
@@ -43,8 +44,9 @@ struct TraceRow
         Note, ///< A wait, a timeout, or a fault of the network.
         Kill,
         PowerCut,
-        State, ///< Something that no traced process did, such as an expiry or a restart.
-        Group, ///< Repeated attempts.
+        State,  ///< Something that no traced process did, such as an expiry or a restart.
+        Group,  ///< Repeated attempts.
+        Others, ///< The last row of a race, which counts the clients without a column.
     };
     enum class Arrow : quint8 {
         None,
@@ -71,7 +73,7 @@ struct TraceRow
     QString request = {}; ///< Of a Request row: its scope, ID and payload, which tell whether a retry is the same.
     int line = 0;         ///< In a student's program, or 0.
     qint64 backoffMs = 0; ///< The wait that its detail names.
-    int count = 1;        ///< The attempts of a Group, or the equal rows of other clients that it stands for.
+    int count = 1;        ///< The attempts of a Group, or the clients of an Others row.
 
     Arrow arrow = Arrow::None;
     int target = -1; ///< The lane that receives a message, a call or a commit.
@@ -88,7 +90,7 @@ struct TraceRow
     /// It proves a harm. A trace has only the proofs that are complete at its end, and rewinding keeps them.
     bool isHighlighted() const { return provenAt >= 0 && !isSafeguard; }
     /// Where selecting the row rewinds to. A message is then still in flight, so that it can be dropped or delayed.
-    qsizetype position() const { return (isMessage() && count == 1 ? event : lastEvent) + 1; }
+    qsizetype position() const { return (isMessage() ? event : lastEvent) + 1; }
     /// The whole row as a line of text. At an earlier position than `provenAt`, it leaves out the proof.
     QString text(qsizetype position = std::numeric_limits<qsizetype>::max()) const;
     /// Only the caption and the detail.
@@ -103,8 +105,11 @@ struct RunTrace
     QList<TraceLane> lanes; ///< From left to right.
     QList<TraceRow> rows;
     QList<int> requests = {}; ///< Those that it covers, by their number in the assessment.
+    QStringList columns = {}; ///< Their titles. Only a race has columns, which are drawn instead of its lanes.
 
-    /// The last row that has happened at this position, or -1.
+    /// -1 if the row goes across the columns, or if there are none.
+    int columnOf(const TraceRow &row) const;
+    /// The last row that has happened at this position, or -1. It is never the Others row.
     int rowAt(qsizetype position) const;
     /// The first row with this event or a later one. -1 if there is none, or if the event is -1.
     int firstRowFrom(int event) const;

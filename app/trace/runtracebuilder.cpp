@@ -12,7 +12,7 @@
 #include <numeric>
 #include <tuple>
 
-#include <QSet>
+#include <QMap>
 
 namespace retrylab {
 
@@ -29,6 +29,25 @@ QList<int> requestsToTrace(const Moment &now, const TraceOptions &options)
     return all;
 }
 
+QList<int> clientsToTrace(const QList<Event> &events, const Moment &now, const QList<int> &requests, const TraceOptions &options)
+{
+    if (options.tracesAllRequests) {
+        QList<int> all(std::max<qsizetype>({1, now.experiment().clients, now.clients().size()}));
+        std::iota(all.begin(), all.end(), 0);
+        return all;
+    }
+    if (options.hasFixedColumns || !options.reservedLanes.isEmpty()) {
+        if (QList<int> racers = fixedRacers(now.experiment(), options.client); !racers.isEmpty())
+            return racers;
+    }
+    QList<int> reserved;
+    for (const TraceLane &lane : options.reservedLanes) {
+        if (lane.kind == TraceLane::Kind::Client && lane.owner != TraceLane::otherClients)
+            reserved << lane.owner;
+    }
+    return reserved.isEmpty() ? shownClients(events, now, requests, options.client) : reserved;
+}
+
 } // namespace
 
 /// Turns the events of the traced requests into rows.
@@ -38,7 +57,8 @@ public:
     RunTraceBuilder(const QList<Event> &events, const TraceIndex &index, const Moment &now, const TraceOptions &options)
         : m_events(events), m_index(index), m_now(now), m_experiment(now.experiment()), m_requests(requestsToTrace(now, options)),
           m_isWholeRun(options.tracesAllRequests ||
-                       (!hasSeveralOperations(now) && (options.request < 0 || !m_requests.isEmpty())))
+                       (!hasSeveralOperations(now) && (options.request < 0 || !m_requests.isEmpty()))),
+          m_clients(clientsToTrace(events, now, m_requests, options))
     {
         addPlannedLanes(options);
         m_plan = QStringList{QString::number(m_isWholeRun), QString::number(now.hasLostPower())};
@@ -67,6 +87,8 @@ public:
         }
         RunTrace trace = m_writer.finish();
         trace.requests = m_requests;
+        for (const int client : hasColumns() ? m_clients : QList<int>())
+            trace.columns << clientName(m_experiment, client);
         for (const HarmProof &proof : harm) {
             int row = proof.event < 0 ? rowOfFinalState() : m_rowOfEvent.value(proof.event, -1);
             if (proof.isSafeguard && row > 0 && trace.rows[row - 1].event == proof.event) // A failed step, and not its reply.
@@ -83,8 +105,8 @@ public:
             if (row.kind == Kind::Request && row.detail.isEmpty() && (&row != &trace.rows.constLast() || isServerBusy()))
                 row.detail = unarrived;
         }
+        countOtherClients(trace, m_experiment, m_repliesToOthers.values(), int(now.assessment().eventCount()) - 1);
         groupRepeatedAttempts(trace, m_experiment.design.isQueue());
-        mergeOtherClients(trace);
         m_now = Moment();
         return trace;
     }
@@ -121,16 +143,12 @@ private:
 
     void addPlannedLanes(const TraceOptions &options)
     {
-        m_writer.reserveLanes(options.reservedLanes);
-        for (const TraceLane &lane : options.reservedLanes) {
-            if (lane.kind == TraceLane::Kind::Client && lane.owner != TraceLane::otherClients)
-                m_clients << lane.owner;
+        for (TraceLane lane : options.reservedLanes) {
+            const bool isOfClient = lane.kind == TraceLane::Kind::Client || lane.kind == TraceLane::Kind::Worker;
+            lane.column = isOfClient ? columnOf(lane.owner) : -1; // The expected trace may have other columns.
+            m_writer.reserveLane(lane);
         }
-        if (m_clients.isEmpty())
-            m_clients = clientsWithLanes(m_now, m_requests);
-        // In a large race, the reserved lanes would name the clients that are going to do the harm.
-        const bool isLargeRace = std::ranges::count(options.reservedLanes, TraceLane::otherClients, &TraceLane::owner) > 0;
-        for (const int client : isLargeRace ? QList<int>() : m_clients) {
+        for (const int client : std::as_const(m_clients)) {
             clientLane(client);
             m_writer.lane(workerLane(client));
         }
@@ -268,19 +286,26 @@ private:
     {
         return m_clients.contains(client);
     }
+    bool hasColumns() const
+    {
+        return m_clients.size() > 1;
+    }
+    int columnOf(int client) const
+    {
+        return hasColumns() ? int(m_clients.indexOf(client)) : -1;
+    }
     int clientLane(int client)
     {
-        if (hasOwnLane(client))
-            return m_writer.lane({.kind = TraceLane::Kind::Client, .owner = client, .title = clientName(m_experiment, client)});
-        return m_writer.lane({.kind = TraceLane::Kind::Client,
-                              .owner = TraceLane::otherClients,
-                              .title = TimelineText::tr("%1 more").arg(m_experiment.clients - m_clients.size())});
+        if (!hasOwnLane(client))
+            return m_writer.lane({.owner = TraceLane::otherClients});
+        return m_writer.lane({.owner = client, .title = clientName(m_experiment, client), .column = columnOf(client)});
     }
     TraceLane workerLane(int client) const
     {
         return {.kind = TraceLane::Kind::Worker,
                 .owner = client,
-                .title = m_experiment.design.isQueue() ? TimelineText::tr("consumer") : TimelineText::tr("worker")};
+                .title = m_experiment.design.isQueue() ? TimelineText::tr("consumer") : TimelineText::tr("worker"),
+                .column = columnOf(client)};
     }
     /// Several relays are numbered in the order in which they were started, as on a puzzle's board.
     TraceLane relayLane(int worker) const
@@ -331,12 +356,10 @@ private:
                                                        ? relayLane(event.worker)
                                                        : workerLane(process.client < 0 ? m_clients.value(0) : process.client));
         }
-        TraceRow &row = append(kind, process.lane,
-                               isShared && kind == Kind::Reply ? clientName(m_experiment, process.client)
-                               : isShared    ? TimelineText::tr("worker of %1").arg(clientName(m_experiment, process.client))
-                               : event.relay ? relayLane(event.worker).title
-                                             : processName(m_experiment, event),
-                               caption);
+        QString actor = event.relay ? relayLane(event.worker).title : processName(m_experiment, event);
+        if (isShared)
+            actor = TimelineText::tr("worker of %1").arg(clientName(m_experiment, process.client));
+        TraceRow &row = append(kind, process.lane, actor, caption);
         std::tie(row.client, row.attempt) = std::tie(process.client, process.attempt);
         if (event.relay && !process.isWorking && kind != Kind::Kill) { // No message starts its pass.
             process.isWorking = true;
@@ -406,6 +429,8 @@ private:
             Kind::Request, event, isManual ? TimelineText::tr("%1 (sent by the user)").arg(captionOf(event)) : captionOf(event));
         row.request = event.request->reference() + u'\n' + event.request->payload;
         setArrow(row, Arrow::Sent);
+        if (!hasOwnLane(event.client))
+            m_repliesToOthers[event.client].reset();
         if (event.ms > 0)
             row.detail = TimelineText::tr("delayed by %1").arg(durationText(event.ms));
         else
@@ -463,11 +488,8 @@ private:
                    .isWorking = true,
                    .owesReply = true};
         TraceRow &row = isSameRow ? extendLastRow() : addForClient(Kind::Request, event, captionOf(event));
-        if (isOwn)
-            row.detail = (isSameRow ? TimelineText::tr("to %1") : TimelineText::tr("reaches %1"))
-                             .arg(processName(m_experiment, event));
-        else
-            row.detail = isSameRow ? TimelineText::tr("to a worker") : TimelineText::tr("reaches a worker");
+        row.detail = (isSameRow ? TimelineText::tr("to %1") : TimelineText::tr("reaches %1"))
+                         .arg(processName(m_experiment, event));
         setArrow(row, isSameRow ? Arrow::Delivered : Arrow::Arriving, process.lane);
         setBar(process, Bar::Working);
         m_queued = std::max(0, m_queued - 1);
@@ -488,6 +510,8 @@ private:
         const bool isSameRow = continuesMessage(keyOf(event, true));
         TraceRow &row = isSameRow ? extendLastRow() : addForClient(Kind::Reply, event, {});
         row.caption = replyCaption(m_experiment, *event.reply);
+        if (!hasOwnLane(event.client) && !event.lost && !event.late)
+            m_repliesToOthers[event.client] = *event.reply;
         const bool isAck = m_experiment.design.isQueue() && event.reply->acknowledges(); // Its caption names no job.
         if (event.lost)
             row.detail = isAck ? TimelineText::tr("ack lost") : TimelineText::tr("reply lost");
@@ -838,6 +862,7 @@ private:
     QHash<int, int> m_rowOfEvent;
     QHash<int, Process> m_processes;
     std::optional<std::pair<MessageKey, int>> m_lastSent; ///< With its row.
+    QMap<int, std::optional<Reply>> m_repliesToOthers;    ///< By client, for its latest attempt.
     bool m_hasSentRequest = false;
     int m_queued = 0; ///< Requests that wait for a worker.
     struct LastKill

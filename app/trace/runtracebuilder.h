@@ -12,10 +12,13 @@ class RunTraceBuilder;
 struct TraceOptions
 {
     int request = -1;      ///< By its number in the assessment. -1: defaultRequest().
+    int client = -1;       ///< The selected client of a race, from 0, which gets a column. -1: none.
     QString fileName = {}; ///< The title of the database's lane.
     /// Those of the trace that the run is expected to have. They keep their places, so that nothing moves while it is revealed.
     QList<TraceLane> reservedLanes = {};
-    bool tracesAllRequests = false; ///< Instead of `request`. Only for short runs.
+    /// For a run that is revealed row by row: no event changes the columns of its race. Reserved lanes imply it.
+    bool hasFixedColumns = false;
+    bool tracesAllRequests = false; ///< Instead of `request`, and with the rows of all clients. Only for short runs.
 };
 
 /// The trace up to the moment `now`. `index` has seen at least the same events.

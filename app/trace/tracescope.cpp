@@ -1,6 +1,7 @@
 #include "trace/tracescope.h"
 
 #include "narration/reason.h"
+#include "trace/harmproof.h"
 
 #include <algorithm>
 
@@ -8,12 +9,75 @@ namespace retrylab {
 
 namespace {
 
-constexpr int kMaxTracedRequests = 3, kMaxClientLanes = 6;
+constexpr int kMaxTracedRequests = 3;
+constexpr qsizetype kUsualRaceColumns = 2, kMaxRaceColumns = 3;
 
 bool tracesValuesTogether(const Experiment &experiment)
 {
     return experiment.design.steps.contains(Step::SetValue) && experiment.requestsEach <= kMaxTracedRequests &&
            !experiment.sendsOrders();
+}
+
+bool hasRacingClients(const Experiment &experiment)
+{
+    return experiment.sharedRequest && experiment.clients > 1 && !experiment.isTraffic();
+}
+
+/// Without repetitions, and without -1.
+QList<int> distinctClients(const QList<int> &clients)
+{
+    QList<int> distinct;
+    for (const int client : clients) {
+        if (client >= 0 && !distinct.contains(client))
+            distinct << client;
+    }
+    return distinct;
+}
+
+/// The first is the winner.
+QList<int> clientsWithEffects(const Moment &now, const QList<int> &requests)
+{
+    QList<int> clients;
+    for (const int request : requests) {
+        const RequestHistory &history = now.assessment().history(request);
+        for (const RequestHistory::Effect &effect : history.effects)
+            clients << history.attempts.value(effect.attempt).client;
+    }
+    return clients;
+}
+
+QList<int> clientsWithCrashes(const Moment &now, const QList<int> &requests)
+{
+    QList<int> clients;
+    for (const int request : requests) {
+        for (const RequestHistory::Attempt &attempt : now.assessment().history(request).attempts) {
+            if (attempt.crashed && !attempt.isFinished)
+                clients << attempt.client;
+        }
+    }
+    return clients;
+}
+
+QList<int> clientsInProof(const QList<Event> &events, const Moment &now, const QList<int> &requests)
+{
+    QList<int> clients;
+    for (const int request : requests) {
+        for (const HarmProof &proof : harmProofs(events, now, request)) {
+            if (!proof.isSafeguard && proof.event >= 0 && !events[proof.event].powerCut)
+                clients << events[proof.event].client;
+        }
+    }
+    return clients;
+}
+
+/// The first `count` of the preferred clients. The first two clients of the race fill any gap.
+QList<int> pickRacers(const Experiment &experiment, const QList<int> &preferred, qsizetype count, int selected)
+{
+    QList<int> clients = distinctClients(preferred + QList{0, 1}).first(count);
+    if (selected >= 0 && selected < experiment.clients && !clients.contains(selected))
+        clients = {clients.constFirst(), selected};
+    std::ranges::sort(clients);
+    return clients;
 }
 
 } // namespace
@@ -48,28 +112,26 @@ QList<int> tracedRequests(const Moment &now, int request)
     return request == related.constFirst() ? QList{request} : QList{related.constFirst(), request};
 }
 
-QList<int> clientsWithLanes(const Moment &now, const QList<int> &requests)
+QList<int> shownClients(const QList<Event> &events, const Moment &now, const QList<int> &requests, int selected)
 {
-    const Experiment &experiment = now.experiment();
-    QList<int> clients;
-    const auto add = [&clients](int client) {
-        if (client >= 0 && clients.size() < kMaxClientLanes && !clients.contains(client))
-            clients << client;
-    };
-    for (const int request : requests) {
-        const RequestHistory &history = now.assessment().history(request);
-        for (const RequestHistory::Effect &effect : history.effects)
-            add(history.attempts.value(effect.attempt).client);
+    const QList<int> withEffects = clientsWithEffects(now, requests), withCrashes = clientsWithCrashes(now, requests);
+    if (hasRacingClients(now.experiment())) {
+        const QList<int> inProof = clientsInProof(events, now, requests);
+        const QList<int> involved = distinctClients(withEffects + inProof);
+        const bool needsThird = !inProof.isEmpty() && involved.size() == kMaxRaceColumns;
+        return pickRacers(now.experiment(), involved + withCrashes, needsThird ? kMaxRaceColumns : kUsualRaceColumns, selected);
     }
-    for (const int request : requests) {
-        for (const RequestHistory::Attempt &attempt : now.assessment().history(request).attempts)
-            add(attempt.crashed && !attempt.isFinished ? attempt.client : -1);
-        add(now.assessment().requests()[request].client);
-    }
-    const bool isRace = experiment.sharedRequest && !experiment.isTraffic();
-    for (int client = 0; client < (isRace ? experiment.clients : int(requests.isEmpty())); ++client)
-        add(client);
-    return clients;
+    QList<int> senders;
+    for (const int request : requests)
+        senders << now.assessment().requests()[request].client;
+    QList<int> clients = distinctClients(withEffects + withCrashes + senders);
+    std::ranges::sort(clients);
+    return requests.isEmpty() ? QList{0} : clients;
+}
+
+QList<int> fixedRacers(const Experiment &experiment, int selected)
+{
+    return hasRacingClients(experiment) ? pickRacers(experiment, {}, kUsualRaceColumns, selected) : QList<int>();
 }
 
 /// While the run is under way, it changes at most once: to the first request that is hit by a kill.

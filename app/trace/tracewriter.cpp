@@ -15,10 +15,10 @@ auto laneOrder(const TraceLane &lane)
 
 } // namespace
 
-void TraceWriter::reserveLanes(const QList<TraceLane> &lanes)
+void TraceWriter::reserveLane(const TraceLane &reserved)
 {
-    for (const TraceLane &reserved : lanes)
-        m_trace.lanes[lane(reserved)].isShown = false;
+    const int index = lane(reserved);
+    m_trace.lanes[index].isShown = false;
 }
 
 int TraceWriter::lane(const TraceLane &wanted)

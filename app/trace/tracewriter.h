@@ -8,8 +8,8 @@ namespace retrylab {
 class TraceWriter
 {
 public:
-    /// Keeps room for these lanes. Each stays hidden until lane() asks for it.
-    void reserveLanes(const QList<TraceLane> &lanes);
+    /// Keeps room for the lane. It stays hidden until lane() asks for it.
+    void reserveLane(const TraceLane &reserved);
     /// Adds the lane if it is new. finish() gives it another index.
     int lane(const TraceLane &wanted);
     /// The first lane of this kind and owner that has no bar.

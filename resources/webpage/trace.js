@@ -2,7 +2,7 @@
 
 // The enums of app/trace/runtrace.h.
 const LANE_KINDS = ['client', 'worker', 'relay', 'database', 'service'];
-const ROW_KINDS = ['request', 'reply', 'step', 'note', 'kill', 'power-cut', 'state', 'group'];
+const ROW_KINDS = ['request', 'reply', 'step', 'note', 'kill', 'power-cut', 'state', 'group', 'others'];
 const ARROWS = ['', 'delivered', 'sent', 'arriving', 'dropped'];
 const CHANGES = ['stored', 'harmful', 'unchanged'];
 const BARS = ['idle', 'working', 'in-transaction'];
@@ -10,21 +10,23 @@ const BARS = ['idle', 'working', 'in-transaction'];
 // In units of the font size.
 const CAPTION_ROOM = {least: 13, roomy: 21}, STORE_WIDTHS = {database: 10, service: 6.4};
 const MIN_LANE_WIDTH = 2.2, MAX_LANE_SPREAD = 2.2, THIN_LANE_PITCH = 1.05, SHORT_TITLE_SCALE = 0.8;
+const MIN_THIRD_COLUMN = 13, COLUMN_BAR_INSET = 0.9, COLUMN_BAR_PITCH = 0.8;
 
 const storesData = lane => lane.kind in STORE_WIDTHS;
 const isMessage = row => row.kind === 'request' || row.kind === 'reply';
 const isProven = (row, position) => row.provenAt >= 0 && position >= row.provenAt;
 const textOfRow = (row, position) => isProven(row, position) ? row.highlightedText : row.text;
 
-function decodeTrace({lanes, rows, differs}, texts) {
+function decodeTrace({lanes, columns, rows, differs}, texts) {
     let event = 0;
     return {
-        lanes: lanes.map(([kind, title, shortTitle]) => ({kind: LANE_KINDS[kind], title: texts[title], shortTitle: texts[shortTitle]})),
-        rows: rows.map(([kind, distance, length, lane, target, arrow, changeKind, provenAt, bars, words, isSafeguard], index) => {
+        lanes: lanes.map(([kind, title, shortTitle, column]) => ({kind: LANE_KINDS[kind], title: texts[title], shortTitle: texts[shortTitle], column})),
+        columns: columns.map(title => texts[title]),
+        rows: rows.map(([kind, distance, length, lane, target, arrow, changeKind, provenAt, bars, words, isSafeguard, column], index) => {
             const [actor, caption, detail, change, proof, text, highlightedText] = words.map(i => texts[i]);
             event += distance;
             return {kind: ROW_KINDS[kind], event, position: event + length, lane, target, arrow: ARROWS[arrow], changeKind: CHANGES[changeKind],
-                    provenAt, isSafeguard, bars, actor, caption, detail, change, proof, text, highlightedText, differs: index === differs};
+                    provenAt, isSafeguard, column, bars, actor, caption, detail, change, proof, text, highlightedText, differs: index === differs};
         }),
     };
 }
@@ -62,35 +64,78 @@ function placeLanes(element, lanes, pixels) {
     element.querySelectorAll('.lane').forEach((title, i) => { title.textContent = isThin ? lanes[i].shortTitle : lanes[i].title; });
 }
 
-/// The lines, bars, arrow and marker of a row.
-function shapesOf(row, lanes) {
-    const shapes = lanes.flatMap((lane, i) => lane.kind === 'client' || storesData(lane) ? [shapeOn(i, 'line')] : []);
-    for (const [lane, above, below] of row.bars) {
-        const turn = below < above ? ' ends' : below > above ? ' starts' : '';
-        shapes.push(...[[above, 'above'], [below, 'below']].filter(([state]) => state > 0)
-            .map(([state, half]) => shapeOn(lane, `bar ${half} ${BARS[state]}${turn}`)));
+/// Gives each column of a race its position. A column begins with the bars of its workers. The rows of a third column that does not
+/// fit go across the other two.
+function placeColumns(element, {lanes, columns}, pixels) {
+    const width = pixels / parseFloat(getComputedStyle(element).fontSize);
+    const count = Math.min(columns.length, Math.max(2, Math.floor(width / MIN_THIRD_COLUMN)));
+    columns.forEach((_, column) => {
+        const left = `${100 * column / count}%`, barX = bar => `calc(${left} + ${COLUMN_BAR_INSET + bar * COLUMN_BAR_PITCH}em)`;
+        let bars = 0;
+        lanes.forEach((lane, i) => {
+            if (lane.column === column)
+                styled(element, {[`x${i}`]: barX(lane.kind === 'client' ? 0 : bars++)});
+        });
+        styled(element, {[`left${column}`]: left, [`last-bar${column}`]: barX(Math.max(0, bars - 1))});
+    });
+    styled(element, {'column-width': `${100 / count}%`, 'first-bar': `${COLUMN_BAR_INSET}em`});
+    for (const part of element.querySelectorAll('[data-column]')) {
+        const column = Number(part.dataset.column);
+        part.classList.toggle('across', column < 0 || column >= count);
     }
+}
+
+function inColumn(element, column) {
+    element.dataset.column = column;
+    return column < 0 ? element : styled(element, {'cell-left': `var(--left${column})`, 'last-bar': `var(--last-bar${column})`});
+}
+
+function barShapes([lane, above, below]) {
+    const turn = below < above ? ' ends' : below > above ? ' starts' : '';
+    return [[above, 'above'], [below, 'below']].filter(([state]) => state > 0)
+        .map(([state, half]) => shapeOn(lane, `bar ${half} ${BARS[state]}${turn}`));
+}
+
+function markerShapes(row) {
+    if (['state', 'power-cut'].includes(row.kind) || (isMessage(row) && row.arrow))
+        return [];
+    const isInTransaction = row.bars.some(([lane, ...halves]) => lane === row.lane && BARS[Math.max(...halves)] === 'in-transaction');
+    return [shapeOn(row.lane, isInTransaction ? 'marker inside' : 'marker')];
+}
+
+/// The cell, dividers, bars, arrow and marker of a row in a race.
+function shapesInColumns(row, {lanes, columns}) {
+    const dividers = columns.map((_, column) => inColumn(el('i', {className: 'divider'}), column)).slice(1);
+    const bars = row.bars.flatMap(bar => barShapes(bar).map(shape => inColumn(shape, lanes[bar[0]].column)));
+    const direction = row.kind === 'request' ? 'rightwards' : 'leftwards';
+    const arrows = isMessage(row) && row.arrow ? [el('i', {className: `pointer link ${row.arrow} ${direction}`})] : [];
+    return [el('i', {className: 'cell-fill'}), ...dividers, ...bars, ...markerShapes(row), ...arrows];
+}
+
+/// The lines, bars, arrow and marker of a row between lanes.
+function shapesOnLanes(row, lanes) {
+    const shapes = lanes.flatMap((lane, i) => lane.kind === 'client' || storesData(lane) ? [shapeOn(i, 'line')] : []);
+    shapes.push(...row.bars.flatMap(barShapes));
     if (row.arrow && row.target >= 0) {
         const arrow = el('i', {className: `arrow ${row.arrow} ${row.target < row.lane ? 'leftwards' : 'rightwards'}`});
         shapes.push(styled(arrow, {from: laneX(Math.min(row.lane, row.target)), to: laneX(Math.max(row.lane, row.target))}));
     }
-    if (!['state', 'power-cut'].includes(row.kind) && !(isMessage(row) && row.arrow)) {
-        const isInTransaction = row.bars.some(([lane, ...halves]) => lane === row.lane && BARS[Math.max(...halves)] === 'in-transaction');
-        shapes.push(shapeOn(row.lane, isInTransaction ? 'marker inside' : 'marker'));
-    }
-    return shapes;
+    return [...shapes, ...markerShapes(row)];
 }
 
-function rowElement(row, lanes, words) {
+function rowElement(row, trace, words) {
+    const {lanes} = trace, isRace = trace.columns.length > 0;
     const span = (className, text) => text ? el('span', {className, 'aria-hidden': 'true'}, text) : null;
     const beside = isMessage(row) ? Math.max(row.lane, row.target) : storesData(lanes[row.lane]) ? Math.min(1, lanes.length - 1) : row.lane;
-    const hasLink = !isMessage(row) && row.arrow && row.target >= 0; // Between wide lanes, this arrow follows the text.
+    const hasLink = !isRace && !isMessage(row) && row.arrow && row.target >= 0; // Between wide lanes, this arrow follows the text.
     const element = el('li', {className: `row is-${row.kind}${row.change ? ` ${row.changeKind}` : ''}`, role: 'option'},
-        el('span', {className: 'heard'}), ...shapesOf(row, lanes),
+        el('span', {className: 'heard'}), ...isRace ? shapesInColumns(row, trace) : shapesOnLanes(row, lanes),
         el('span', {className: 'texts'}, span('actor', row.actor), span('label', row.caption), span('detail', row.detail),
            span('proof', row.proof), span('difference', row.differs && words.firstDifference)),
         hasLink ? el('i', {className: `link rightwards ${row.arrow}`}) : null, span('change', row.change));
     element.classList.toggle('differs', row.differs);
+    if (isRace)
+        return inColumn(element, row.column);
     return styled(element, {x: laneX(beside), ...row.target < 0 ? {} : {right: `var(--right${row.target})`, width: `var(--width${row.target})`}});
 }
 
@@ -99,12 +144,14 @@ function rowElement(row, lanes, words) {
 class TraceView {
     constructor(id, trace, words, onSelect) {
         Object.assign(this, {trace, words, onSelect, cursor: null, items: []});
-        this.header = el('div', {className: 'lanes', 'aria-hidden': 'true'},
-                         ...trace.lanes.map((lane, i) => styled(el('span', {className: 'lane', title: lane.title}, lane.title), {x: laneX(i)})));
+        this.isRace = trace.columns.length > 0;
+        const titles = this.isRace ? trace.columns.map((title, i) => inColumn(el('span', {className: 'column-title'}, title), i))
+            : trace.lanes.map((lane, i) => styled(el('span', {className: 'lane', title: lane.title}, lane.title), {x: laneX(i)}));
+        this.header = el('div', {className: 'lanes', 'aria-hidden': 'true'}, ...titles);
         this.list = el('ol', {id, tabIndex: 0, role: 'listbox', 'aria-label': words.trace, onkeydown: event => this.handleKey(event),
                               onscroll: () => this.countHiddenRows()});
         this.more = el('p', {className: 'more', 'aria-hidden': 'true'});
-        this.element = el('div', {className: 'trace'}, this.header, this.list, this.more);
+        this.element = el('div', {className: this.isRace ? 'trace race' : 'trace'}, this.header, this.list, this.more);
         this.observer = new ResizeObserver(() => requestAnimationFrame(() => this.fit()));
         this.observer.observe(this.list);
     }
@@ -116,7 +163,10 @@ class TraceView {
     fit(width = this.list.clientWidth || this.element.clientWidth) {
         if (width === 0)
             return;
-        placeLanes(this.element, this.trace.lanes, width);
+        if (this.isRace)
+            placeColumns(this.element, this.trace, width);
+        else
+            placeLanes(this.element, this.trace.lanes, width);
         styled(this.header, {'list-width': `${width}px`}); // The list may have a scroll bar.
         this.countHiddenRows();
     }
@@ -124,11 +174,11 @@ class TraceView {
     /// Shows the rows before the position `reached`, and makes those after the cursor faint. Several rows can share a position, and
     /// `selected` tells them apart. Call it once the element is in the document.
     show(position, reached, selected = -1) {
-        const {rows, lanes} = this.trace, isFirst = this.cursor === null, countBefore = end => rows.filter(row => row.event < end).length;
+        const {rows} = this.trace, isFirst = this.cursor === null, countBefore = end => rows.filter(row => row.event < end).length;
         const count = countBefore(reached), cursor = selected >= 0 ? selected : countBefore(position) - 1;
         this.items.splice(count).forEach(item => item.remove());
         for (let i = this.items.length; i < count; ++i) {
-            this.items.push(Object.assign(rowElement(rows[i], lanes, this.words), {id: `${this.list.id}-${i}`, onclick: () => this.onSelect(i)}));
+            this.items.push(Object.assign(rowElement(rows[i], this.trace, this.words), {id: `${this.list.id}-${i}`, onclick: () => this.onSelect(i)}));
             this.list.append(this.items[i]);
         }
         this.items.forEach((item, i) => {

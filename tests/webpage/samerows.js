@@ -7,21 +7,23 @@ const {Page} = require('./browser');
 
 /* global document, getComputedStyle */
 
-/// Runs in the page. It finds lanes, arrows and bars by their places on the screen.
+/// Runs in the page. It finds lanes, columns, arrows and bars by their places on the screen.
 function readPaintedTrace() {
     const trace = document.querySelector('.trace'), box = element => element.getBoundingClientRect();
     if (!trace)
         return null;
     const visible = (parent, selector) => [...parent.querySelectorAll(selector)].filter(one => one.checkVisibility());
     const middle = element => (box(element).left + box(element).right) / 2;
-    const titles = visible(trace, '.lane'), list = trace.querySelector('ol');
+    const isRace = trace.matches('.race'), titles = visible(trace, '.lane, .column-title'), list = trace.querySelector('ol');
     const probe = list.appendChild(document.createElement('i'));
     const places = titles.map((_, lane) => {
-        Object.assign(probe.style, {position: 'absolute', left: `var(--x${lane})`});
+        Object.assign(probe.style, {position: 'absolute', left: `var(--${isRace ? 'left' : 'x'}${lane})`});
         return box(probe).left;
     });
     probe.remove();
-    const faults = [], laneAt = x => places.findIndex(place => Math.abs(place - x) < 4);
+    // In a race, it is the column.
+    const laneAt = x => isRace ? places.findLastIndex(left => left <= x) : places.findIndex(place => Math.abs(place - x) < 4);
+    const faults = [];
     if (places.some((x, lane) => lane > 0 && x <= places[lane - 1]))
         faults.push('the lanes are not in order');
     if (list.checkVisibility() && titles.some((title, lane) => laneAt(middle(title)) !== lane))
@@ -29,8 +31,9 @@ function readPaintedTrace() {
     const rows = visible(trace, '.row').map((row, index) => {
         const textOf = selector => visible(row, selector).map(one => one.textContent).join();
         const texts = visible(row, '.texts > span, .change'), [change] = visible(row, '.change');
+        const cell = row.querySelector('.cell-fill') ?? row, isAcross = box(cell).width > box(row).width - 1;
         for (const text of texts) {
-            const {left, right, top, bottom} = box(text), outer = box(row);
+            const {left, right, top, bottom} = box(text), outer = box(cell);
             if (left < outer.left || right > outer.right + 1 || top < outer.top || bottom > outer.bottom + 1 || text.scrollWidth > text.clientWidth + 1)
                 faults.push(`row ${index} cuts "${text.textContent}"`);
             if (change && text !== change && right > box(change).left + 1 && bottom > box(change).top + 2)
@@ -40,13 +43,14 @@ function readPaintedTrace() {
         const ends = arrow && row.matches('.is-request, .is-reply') ? [laneAt(box(arrow).left), laneAt(box(arrow).right)] : [];
         const barsOf = half => visible(row, `.bar.${half}`).map(bar => [laneAt(middle(bar)), box(bar).width > 7 ? 'thick' : 'thin']);
         return {text: textOf('.heard'), caption: textOf('.label'), detail: textOf('.detail'), change: textOf('.change'),
-                proof: textOf('.proof'), isHighlighted: getComputedStyle(row).boxShadow !== 'none',
+                proof: textOf('.proof'), isHighlighted: getComputedStyle(cell).boxShadow !== 'none',
                 isLost: visible(row, '.dropped').length > 0, message: arrow?.matches('.leftwards') ? ends.reverse() : ends,
-                step: row.matches('.is-step, .is-kill') ? laneAt(middle(marker)) : -1, above: barsOf('above'), below: barsOf('below')};
+                column: isAcross ? -1 : laneAt(middle(cell)),
+                step: row.matches('.is-step, .is-kill') && !(isRace && isAcross) ? laneAt(middle(marker)) : -1, above: barsOf('above'), below: barsOf('below')};
     });
     if (document.documentElement.scrollWidth > document.documentElement.clientWidth)
         faults.push('the page scrolls sideways');
-    return {lanes: titles.map(title => title.title), rows, faults};
+    return {lanes: titles.map(title => title.title || title.textContent), rows, faults};
 }
 
 async function checkKeyboard(page, {rows}, where) {

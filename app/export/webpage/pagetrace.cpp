@@ -17,14 +17,15 @@ void RunReader::advanceTo(qsizetype position)
 
 RunTrace RunReader::trace(int request) const
 {
-    return buildTrace(m_run.events, m_index, m_now, {.request = request < m_now.assessment().requestCount() ? request : -1});
+    const bool isSent = request < m_now.assessment().requestCount();
+    return buildTrace(m_run.events, m_index, m_now, {.request = isSent ? request : -1, .hasFixedColumns = true});
 }
 
 QJsonObject traceJson(const RunTrace &trace, int differingEvent, JsonPool<QString> &texts)
 {
     QJsonArray lanes, rows;
     for (const TraceLane &lane : trace.lanes)
-        lanes.append(QJsonArray{int(lane.kind), texts(lane.title), texts(lane.shortTitle())});
+        lanes.append(QJsonArray{int(lane.kind), texts(lane.title), texts(lane.shortTitle()), lane.column});
     int previous = 0;
     for (const TraceRow &row : trace.rows) {
         QJsonArray bars;
@@ -33,9 +34,12 @@ QJsonObject traceJson(const RunTrace &trace, int differingEvent, JsonPool<QStrin
         const QStringList words{row.actor, row.caption, row.detail, row.change, row.proof, row.text(0), row.text(RunTrace::end)};
         rows.append(QJsonArray{int(row.kind), row.event - std::exchange(previous, row.event), row.position() - row.event,
                                row.lane, row.target, int(row.arrow), int(row.changeKind), row.provenAt, bars, texts(words),
-                               int(row.isSafeguard)});
+                               int(row.isSafeguard), trace.columnOf(row)});
     }
-    return {{u"lanes"_s, lanes}, {u"rows"_s, rows}, {u"differs"_s, trace.firstRowFrom(differingEvent)}};
+    return {{u"lanes"_s, lanes},
+            {u"columns"_s, texts(trace.columns)},
+            {u"rows"_s, rows},
+            {u"differs"_s, trace.firstRowFrom(differingEvent)}};
 }
 
 } // namespace retrylab

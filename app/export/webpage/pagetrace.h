@@ -30,8 +30,9 @@ private:
 
 /// A trace for resources/webpage/trace.js. Texts are indices into the pool, and enums are numbers.
 ///
-///   lanes    [kind, title]
-///   rows     [kind, event, position, lane, target, arrow, kind of change, provenAt, bars, texts]
+///   lanes    [kind, title, short title, column]
+///   columns  their titles, if it is a race
+///   rows     [kind, event, position, lane, target, arrow, kind of change, provenAt, bars, texts, isSafeguard, column]
 ///              the event is counted from that of the previous row, and the position from the event, which compresses well
 ///              a bar is [lane, above, below]
 ///              the texts are [actor, caption, detail, change, proof, the whole row, the whole row when highlighted]

@@ -54,7 +54,9 @@ public:
     {
         for (int index = 0; index < m_playback.events.size(); ++index)
             add(index);
-        return m_writer.finish();
+        RunTrace trace = m_writer.finish();
+        trace.columns = columnTitles(trace.lanes);
+        return trace;
     }
 
 private:
@@ -66,7 +68,19 @@ private:
     {
         return {.kind = event.entry == EntryPoint::Relay ? TraceLane::Kind::Relay : TraceLane::Kind::Worker,
                 .slot = event.process,
-                .title = nameOf(event, m_isRace && !m_reusesLanes)};
+                .title = nameOf(event, m_isRace && !m_reusesLanes),
+                .column = m_isRace ? event.process : -1};
+    }
+
+    /// A process and a relay can take turns in one column.
+    static QStringList columnTitles(const QList<TraceLane> &lanes)
+    {
+        QStringList titles(std::ranges::max(lanes, {}, &TraceLane::column).column + 1);
+        for (const TraceLane &lane : lanes) {
+            if (lane.column >= 0)
+                titles[lane.column] = joinedDetails(titles[lane.column], lane.title);
+        }
+        return titles;
     }
 
     static QString nameOf(const Playback::Event &event, bool isNumbered)
@@ -161,7 +175,7 @@ private:
             std::tie(row.lane, row.target) = kind == Kind::Request ? std::pair(m_client, lane) : std::pair(lane, m_client);
         };
         const auto setShared = [&](Kind kind) {
-            std::tie(row.kind, row.lane, row.actor) = std::tuple(kind, m_database, QString());
+            std::tie(row.kind, row.lane, row.actor) = std::tuple(kind, m_isRace ? m_client : m_database, QString());
         };
         Bar bar = m_writer.bar(lane);
         switch (event.kind) {

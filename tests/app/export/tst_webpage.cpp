@@ -89,19 +89,22 @@ QJsonObject stateOf(const Moment &moment)
 /// What tests/webpage/samerows.js should read from the screen.
 QJsonObject expectedPainting(const RunTrace &trace, qsizetype position)
 {
-    QJsonArray lanes, rows;
-    for (const TraceLane &lane : trace.lanes)
+    const bool isRace = !trace.columns.isEmpty();
+    const auto placeOf = [&](int lane) { return isRace ? trace.lanes[lane].column : lane; };
+    QJsonArray lanes = QJsonArray::fromStringList(trace.columns), rows;
+    for (const TraceLane &lane : isRace ? QList<TraceLane>() : trace.lanes)
         lanes.append(lane.title);
     for (const TraceRow &row : trace.rows) {
-        const auto barsOf = [&row](TraceBar::State TraceBar::*half) {
+        const bool isAcross = isRace && trace.columnOf(row) < 0;
+        const auto barsOf = [&](TraceBar::State TraceBar::*half) {
             QJsonArray bars;
             for (const TraceBar &bar : row.bars) {
-                if (bar.*half != TraceBar::State::Idle)
-                    bars.append(QJsonArray{bar.lane, bar.*half == TraceBar::State::InTransaction ? "thick" : "thin"});
+                if (bar.*half != TraceBar::State::Idle && !isAcross && placeOf(bar.lane) >= 0)
+                    bars.append(QJsonArray{placeOf(bar.lane), bar.*half == TraceBar::State::InTransaction ? "thick" : "thin"});
             }
             return bars;
         };
-        const bool isDelivered = row.isMessage() && row.arrow == TraceRow::Arrow::Delivered;
+        const bool isDelivered = !isRace && row.isMessage() && row.arrow == TraceRow::Arrow::Delivered;
         const bool isOnLane = row.kind == TraceRow::Kind::Step || row.kind == TraceRow::Kind::Kill;
         rows.append(QJsonObject{{"text", row.text(position)},
                                 {"caption", row.caption},
@@ -111,7 +114,8 @@ QJsonObject expectedPainting(const RunTrace &trace, qsizetype position)
                                 {"isHighlighted", row.isHighlighted() && position >= row.provenAt},
                                 {"isLost", row.arrow == TraceRow::Arrow::Lost},
                                 {"message", isDelivered ? QJsonArray{row.lane, row.target} : QJsonArray()},
-                                {"step", isOnLane ? row.lane : -1},
+                                {"column", trace.columnOf(row)},
+                                {"step", isOnLane ? placeOf(row.lane) : -1},
                                 {"above", barsOf(&TraceBar::above)},
                                 {"below", barsOf(&TraceBar::below)}});
     }
@@ -124,11 +128,11 @@ QJsonObject expectedPaintings(const SavedRun &step)
     const Moment end = endOf(run);
     QJsonArray atEnd;
     for (int request = 0; request < (hasSeveralOperations(end) ? end.assessment().requestCount() : 1); ++request)
-        atEnd.append(expectedPainting(buildTrace(run, {.request = request}), run.events.size()));
+        atEnd.append(expectedPainting(buildTrace(run, {.request = request, .hasFixedColumns = true}), run.events.size()));
     QJsonObject paintings{{"atEnd", atEnd}};
     if (const qsizetype askedAt = slideOf(step).askedAt; askedAt > 1) {
         run.events.resize(askedAt);
-        paintings["atQuestion"] = expectedPainting(buildTrace(run), askedAt);
+        paintings["atQuestion"] = expectedPainting(buildTrace(run, {.hasFixedColumns = true}), askedAt);
     }
     return paintings;
 }

@@ -4,6 +4,7 @@
 #include "model/events/eventkinds.h"
 #include "support/i18n/language.h"
 #include "trace/runtrace.h"
+#include "trace/tracecaptions.h"
 
 #include <QMap>
 #include <QRegularExpression>
@@ -13,7 +14,8 @@ namespace retrylab {
 /// Compares the trace of a whole run with the run's events. Wording is checked only in English.
 ///
 /// Two facts may share a row: a message and its immediate arrival, a backoff and the row before it, and a kill and the first
-/// read after it. The lane of the other clients has no bars and no arrows for messages.
+/// read after it. The other clients of a race have no bars and no arrows, and rows only for what they change and for their
+/// crashes.
 class TraceOracle
 {
 public:
@@ -71,6 +73,11 @@ private:
         const auto isOwn = [client](const TraceLane &lane) { return lane.kind == Lane::Client && lane.owner == client; };
         return std::ranges::any_of(m_trace.lanes, isOwn) ? client : TraceLane::otherClients;
     }
+    bool isOfOtherClient(const Fact &fact) const
+    {
+        const bool isShared = fact.type == Type::PowerCut || fact.type == Type::Recovery;
+        return !isShared && eventOf(fact).client >= 0 && laneOwnerOf(eventOf(fact).client) == TraceLane::otherClients;
+    }
     bool isHarmedAt(qsizetype position) const
     {
         const Assessment &assessment = m_history.at(position).assessment();
@@ -105,6 +112,8 @@ private:
         const bool hasBegun = std::ranges::min(m_trace.requests) < before.requestCount();
         if (changesStored(fact) && fact.type != Type::ReplySent)
             return true;
+        if (isOfOtherClient(fact) && fact.type != Type::Kill)
+            return false;
         switch (fact.type) {
         case Type::PowerCut:
         case Type::Recovery: return hasBegun;
@@ -216,6 +225,8 @@ private:
                            "only a run with a power cut mentions syncing");
             if (row.kind == Kind::Group) {
                 checkGroup(row);
+            } else if (row.kind == Kind::Others) {
+                require(&row == &m_trace.rows.constLast(), "the count of the other clients is the last row");
             } else if (const qsizetype fact = factOf(row); require(fact >= 0, "a row has its event")) {
                 if (!isSupplement(row, fact))
                     checkRow(row, fact);
@@ -311,15 +322,10 @@ private:
                 continue;
             ++m_timesShown[i];
             equalFacts += isEqual ? 1 : 0;
-            require(!isEqual || signatureOf(part) == signatureOf(fact), "merged rows are equal");
-            require(row.count == 1 || !isEqual || laneOwnerOf(eventOf(part).client) == TraceLane::otherClients,
-                    "only the rows of the other clients merge");
             checkWords(row, part);
-            require(!row.isMessage() || row.count > 1 || eventOf(part).labMs == eventOf(fact).labMs,
-                    "a delayed message has two rows");
+            require(!row.isMessage() || eventOf(part).labMs == eventOf(fact).labMs, "a delayed message has two rows");
         }
-        require(equalFacts == row.count, "a row counts what it stands for");
-        requireWording(row.count == 1 || says(row, QStringLiteral("\\b%1 more\\b").arg(row.count)), "a merged row has its count");
+        require(equalFacts == 1 && row.count == 1, "a row stands for one fact");
         checkActor(row, fact);
     }
 
@@ -332,10 +338,15 @@ private:
         if (event.relay)
             return void(require(lane.kind == Lane::Relay, "a relay's row is on its lane"));
         require(!lane.storesData() && lane.owner == laneOwnerOf(event.client), "a row is on a lane of its client");
-        require(row.count > 1 || (row.client == event.client && (row.attempt == event.tryNo || fact.type == Type::GaveUp)),
+        require(row.client == event.client && (row.attempt == event.tryNo || fact.type == Type::GaveUp),
                 "a row knows its attempt");
-        if (lane.owner == TraceLane::otherClients)
-            return;
+        if (lane.owner == TraceLane::otherClients) {
+            require(row.kind == Kind::Kill || !row.change.isEmpty() || row.isHighlighted(), "another client's row matters");
+            return void(require(m_trace.columnOf(row) < 0, "another client's row goes across the columns"));
+        }
+        require(m_trace.columns.isEmpty() ||
+                    m_trace.columns.value(m_trace.columnOf(row)) == clientName(m_history.run().experiment, event.client),
+                "a row is in the column of its client");
         if (fact.type == Type::Executed || fact.type == Type::Wait || fact.type == Type::Kill)
             require(lane.kind == Lane::Worker, "steps, waits and kills are on a worker's lane");
         if (fact.type == Type::Timeout || fact.type == Type::GaveUp || fact.type == Type::RequestSent)
@@ -360,7 +371,7 @@ private:
             return;
         case Type::RequestArrived:
             require(hasArrow(row.event == fact.first ? Arrow::Arriving : Arrow::Delivered), "a request arrives");
-            return requireWording(isShared || says(row, QStringLiteral("(worker|consumer) %1\\b").arg(event.worker + 1)),
+            return requireWording(says(row, QStringLiteral("(worker|consumer) %1\\b").arg(event.worker + 1)),
                                   "a request names its worker");
         case Type::RequestLost: return void(require(hasArrow(Arrow::Lost), "a lost request ends early"));
         case Type::ReplySent: return void(require(!endsRow || hasArrow(Arrow::Sent), "a reply in flight is only sent"));
@@ -376,7 +387,7 @@ private:
                                   "a reply has its result");
         case Type::Executed: return isTraced(fact.request) ? checkStep(row, event) : void();
         case Type::Wait: return checkLockHolder(row, fact);
-        case Type::Backoff: return requireWording(row.count > 1 || event.ms == 0 || showsTime(row), "a backoff shows its time");
+        case Type::Backoff: return requireWording(event.ms == 0 || showsTime(row), "a backoff shows its time");
         case Type::Kill:
         case Type::PowerCut: return checkPlaceOfCrash(row, fact);
         case Type::Expiry: return requireWording(showsTime(row), "an expiry shows its time");
@@ -523,9 +534,12 @@ private:
             if (lane.kind == Lane::Client && lane.owner != TraceLane::otherClients)
                 withLanes << lane.owner;
         }
-        require(withLanes.size() <= 6, "at most six clients have lanes");
+        require(withLanes.size() <= 3, "at most three clients have lanes");
+        require(m_trace.columns.size() == (withLanes.size() > 1 ? withLanes.size() : 0), "several clients have a column each");
         require(clients.contains(withLanes) || m_history.run().experiment.sharedRequest, "only its own clients have lanes");
-        require(clients.size() > 6 || withLanes.contains(clients), "each of up to six clients has a lane");
+        require(clients.size() > 2 || withLanes.contains(clients), "each of up to two clients has a lane");
+        const TraceRow last = m_trace.rows.value(m_trace.rows.size() - 1);
+        require((last.kind == Kind::Others ? last.count : 0) == (clients - withLanes).size(), "the other clients are counted");
         const auto addDuplicates = [&](const auto &rows, int count) {
             for (const auto &row : rows) {
                 if (count > 1 && row.origin.client >= 0 && isTraced(m_history.requestOf(row.origin)))

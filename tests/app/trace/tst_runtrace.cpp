@@ -26,6 +26,16 @@ class TestRunTrace : public QObject
         return rows;
     }
 
+    static QList<int> clientsInColumns(const RunTrace &trace)
+    {
+        QList<int> clients;
+        for (const TraceLane &lane : trace.lanes) {
+            if (lane.kind == TraceLane::Kind::Client && lane.column >= 0)
+                clients << lane.owner;
+        }
+        return clients;
+    }
+
     static QString listing(const Recording &run, const RunTrace &trace)
     {
         QString text = settingsSummary(run.experiment);
@@ -59,25 +69,26 @@ class TestRunTrace : public QObject
         const Recording &run = history.run();
         const RunTrace early = buildTrace(run.events, index, history.at(position), {.request = request});
         const RunTrace blind = buildTrace({run.experiment, run.file, run.events.first(position)}, {.request = request});
-        require(early.text() == blind.text() && early.lanes.size() == blind.lanes.size(), "a prefix reveals nothing later", 0);
-        // Harm can give a client its lane, and an unplanned power cut makes syncing matter.
-        const auto isMoved = [&](const TraceRow &row, const TraceRow &later) {
-            return early.lanes[row.lane].owner != whole.lanes[later.lane].owner;
+        require(early.text() == blind.text() && early.lanes.size() == blind.lanes.size() && early.columns == blind.columns,
+                "a prefix reveals nothing later", 0);
+        // Harm can give a client its column, and an unplanned power cut makes syncing matter.
+        const auto mayLeave = [&](const TraceRow &row) {
+            const bool isOnlyProof = early.columnOf(row) < 0 && row.isHighlighted() && row.change.isEmpty();
+            return row.kind == Kind::Others || early.columns != whole.columns || (isOnlyProof && !early.columns.isEmpty());
         };
         const bool keepsDetails = history.hasPowerCut(position) == history.hasPowerCut(run.events.size());
         for (const TraceRow &row : early.rows) {
             require(row.lastEvent < position && row.provenAt <= position, "a prefix has no later row or highlight", row.event);
             const auto isSame = [&row](const TraceRow &later) { return later.event == row.event && later.kind == row.kind; };
             const auto isEqual = [&](const TraceRow &later) {
-                return isSame(later) &&
-                       (isMoved(row, later) || (later.caption == row.caption && later.change == row.change &&
-                                                later.arrow == row.arrow && (later.detail == row.detail || !keepsDetails)));
+                return isSame(later) && later.caption == row.caption && later.change == row.change && later.arrow == row.arrow &&
+                       (later.detail == row.detail || !keepsDetails);
             };
             const auto isGrouped = [&row](const TraceRow &later) {
-                return later.count > 1 && later.event <= row.lastEvent && row.event <= later.lastEvent;
+                return later.kind == Kind::Group && later.event <= row.lastEvent && row.event <= later.lastEvent;
             };
-            if (early.requests != whole.requests || row.count > 1 || &row == &early.rows.constLast() ||
-                std::ranges::any_of(whole.rows, isGrouped))
+            if (early.requests != whole.requests || row.count > 1 || mayLeave(row) ||
+                &row == &early.rows[early.rowAt(position)] || std::ranges::any_of(whole.rows, isGrouped))
                 continue;
             require(std::ranges::any_of(whole.rows, isSame), "a row stays", row.event);
             require(std::ranges::any_of(whole.rows, isEqual), "a caption knows nothing later", row.event);
@@ -240,6 +251,7 @@ private Q_SLOTS:
     void aRaceOfThreeShowsEveryReplyAndRetry()
     {
         const RunTrace trace = traceOf(race(u"effect-first", 3));
+        QCOMPARE(trace.columns.size(), 3); // Each has made a job.
         QStringList replies;
         for (const TraceRow &row : rowsOf(trace, Kind::Reply))
             replies << row.caption.section(u':', 0, 0);
@@ -352,11 +364,59 @@ private Q_SLOTS:
         QCOMPARE(rowsOf(buildTrace(run, {.request = 1}), Kind::PowerCut).value(0).detail, "before COMMIT");
     }
 
-    void theOtherClientsOfARaceShareALane()
+    void aRaceOfTenHasTheRowsOfARaceOfTwo()
     {
-        const RunTrace trace = traceOf(race(u"lookup-outside", 10));
-        QCOMPARE(std::ranges::count(trace.lanes, TraceLane::Kind::Client, &TraceLane::kind), 7);
-        QVERIFY2(trace.text().contains("4 more workers: SELECT requests"), qPrintable(trace.text()));
+        const RunTrace two = traceOf(race(u"one-commit", 2)), ten = traceOf(race(u"one-commit", 10));
+        QCOMPARE(clientsInColumns(ten), (QList{0, 1}));
+        QCOMPARE(ten.rows.size(), two.rows.size() + 1);
+        QCOMPARE(ten.rows.constLast().kind, Kind::Others);
+        QCOMPARE(ten.rows.constLast().caption, "8 more: REPLAY job 1");
+        QCOMPARE(ten.rowAt(RunTrace::end), ten.rows.size() - 2);
+    }
+
+    void theCommitsOfOtherClientsGoAcrossTheColumns()
+    {
+        const RunTrace trace = traceOf(race(u"lookup-outside-no-key", 10));
+        QCOMPARE(trace.columns.size(), 2);
+        QList<TraceRow> across = rowsOf(trace, Kind::Step);
+        across.removeIf([&trace](const TraceRow &row) { return trace.columnOf(row) >= 0; });
+        QCOMPARE(across.size(), 8);
+        QCOMPARE(std::ranges::count(across, TraceRow::Change::Harmful, &TraceRow::changeKind), 8);
+        QCOMPARE(trace.rows.constLast().caption, "8 more: NEW");
+    }
+
+    void theSelectedClientGetsTheSecondColumn()
+    {
+        for (const QStringView design : {u"one-commit", u"lookup-outside-no-key"}) {
+            const RunHistory history(m_runs.play(race(design, 10)));
+            for (const auto &[selected, second] : {std::pair(6, 6), {0, 1}, {10, 1}}) {
+                const RunTrace trace = buildTrace(history.run(), {.client = selected});
+                QCOMPARE(clientsInColumns(trace), (QList{0, second}));
+                QCOMPARE(TraceOracle::faultsOf(history, trace, 0).keys(), QStringList());
+            }
+        }
+    }
+
+    void aRevealedRaceKeepsItsColumnsWhoeverWins()
+    {
+        Experiment experiment = race(u"one-commit", 4);
+        experiment.schedule = {{Choice::Kind::Step, 3}};
+        const Recording run = m_runs.play(experiment);
+        const RunTrace whole = buildTrace(run);
+        QCOMPARE(clientsInColumns(whole), (QList{0, 3}));
+        for (qsizetype position = 1; position <= run.events.size(); ++position) {
+            const Recording known{run.experiment, run.file, run.events.first(position)};
+            const RunTrace presented = buildTrace(known, {.reservedLanes = whole.lanes});
+            QCOMPARE(clientsInColumns(presented), (QList{0, 1}));
+            QCOMPARE(presented.text(), buildTrace(known, {.hasFixedColumns = true}).text());
+        }
+    }
+
+    void textOutputHasTheRowsOfEveryClient()
+    {
+        const QList<TraceRow> rows = rowsSince(m_runs.play(race(u"one-commit", 10)));
+        QCOMPARE(std::ranges::count(rows, Kind::Reply, &TraceRow::kind), 10);
+        QCOMPARE(std::ranges::count(rows, Kind::Others, &TraceRow::kind), 0);
     }
 
     void aPlaybackHasOneRowForEachEvent()
@@ -403,7 +463,9 @@ private Q_SLOTS:
         const auto holdsTransaction = [&trace](int row) {
             return std::ranges::count(trace.rows[row].bars, TraceBar::State::InTransaction, &TraceBar::below) == 1;
         };
-        QCOMPARE(trace.lanes[trace.rows[2].lane].title, "process 2");
+        QCOMPARE(trace.columns, (QStringList{"process 1", "process 2"}));
+        for (int row = 0; row < trace.rows.size(); ++row)
+            QCOMPARE(trace.columnOf(trace.rows[row]), playback.events[row].process);
         QCOMPARE(trace.rows[2].caption, "INSERT OR IGNORE requests");
         QVERIFY(holdsTransaction(3) && holdsTransaction(4) && !holdsTransaction(5));
     }

@@ -27,13 +27,18 @@ public:
         }
     }
 
-    /// Finds the titles of the lanes, and reads rows from `first` on. Returns the index after the last, or -1 without titles.
+    /// Finds the titles of the lanes or columns, and reads rows from `first` on. Returns the index after the last, or -1 without
+    /// titles.
     int read(const RunTrace &trace, int first)
     {
         QStringList titles, shortTitles;
         for (const TraceLane &lane : trace.lanes) {
             titles << lane.title;
             shortTitles << lane.shortTitle();
+        }
+        if (!trace.columns.isEmpty()) { // The third column may not fit.
+            titles = trace.columns;
+            shortTitles = trace.columns.first(2);
         }
         const QString legend = squeezed(shortTitles.join(u' ')), header = squeezed(titles.join(u' '));
         const qsizetype atLegend = m_text.indexOf(legend, m_at), atHeader = m_text.indexOf(header, m_at);
@@ -43,7 +48,8 @@ public:
         const qsizetype start = isLegend ? atLegend : atHeader;
         m_otherText += m_text.sliced(m_at, start - m_at);
         m_at = start + (isLegend ? legend : header).size();
-        for (const TraceLane &lane : isLegend ? trace.lanes : QList<TraceLane>()) { // The key to the short titles.
+        for (const TraceLane &lane :
+             isLegend &&trace.columns.isEmpty() ? trace.lanes : QList<TraceLane>()) { // The key to the short titles.
             const QString entry = squeezed(lane.shortTitle() + u'=' + lane.title).remove(QRegularExpression(R"(\d)"));
             m_at += m_text.sliced(m_at).startsWith(entry) ? entry.size() : 0;
         }
@@ -79,7 +85,7 @@ private:
         return QRectF({}, m_size).contains(inkOf(word)) && (!word.clip.isValid() || word.clip.contains(inkOf(word)));
     }
 
-    /// Thin lanes need the actor's name, and a change that is too wide for a box follows an arrow.
+    /// Thin lanes and rows across columns need the actor's name, and a change that is too wide for a box follows an arrow.
     bool readRow(const TraceRow &row)
     {
         for (const QString &actor : {row.actor, QString()}) {
@@ -177,6 +183,22 @@ class TestDrawnTrace : public QObject
         return otherText;
     }
 
+    static bool staysInItsColumns(const TraceLayout &layout)
+    {
+        for (int index = 0; index < layout.trace().rows.size(); ++index) {
+            const int column = layout.trace().columnOf(layout.trace().rows[index]);
+            if (column < 0 || column >= layout.columnCount())
+                continue;
+            const TraceLayout::Row row = layout.row(index);
+            QRectF used = row.change;
+            for (const TraceLayout::Text &text : row.texts)
+                used |= text.rect;
+            if (used.left() < layout.columnLeft(column) || used.right() > layout.columnLeft(column + 1))
+                return false;
+        }
+        return true;
+    }
+
     void checkView(const RunTrace &trace, qsizetype eventCount, QSize size, int fontPixels, bool isPresented)
     {
         const QString output = QStringLiteral("%1 view of %2x%3, %4 px")
@@ -195,6 +217,7 @@ class TestDrawnTrace : public QObject
         window.show();
         view.setPresented(isPresented ? std::optional(trace) : std::nullopt);
         view.setTrace(trace, eventCount, true);
+        require(staysInItsColumns(view.traceLayout()), output, "text crosses another column");
         if (const int highlighted = trace.firstHighlightedRow(); highlighted >= 0 && !isPresented)
             require(view.visibleRows().first <= highlighted && highlighted < view.visibleRows().second, output,
                     "opens at the harm");
@@ -317,14 +340,29 @@ private Q_SLOTS:
 
     void aLongTraceContinuesOnFurtherPages()
     {
-        Experiment experiment = LabTest::experiment(u"one-commit", "before-commit");
-        setClients(experiment, 8, ClientMode::SameRequest);
+        Experiment experiment = LabTest::experiment(u"lookup-outside-no-key", "before-commit");
+        setClients(experiment, 40, ClientMode::SameRequest);
         const SavedRun step = stepOf(m_runs.play(experiment), 0);
         const RunTrace trace = buildTrace(step.recording);
         QVERIFY(wordFigures(step, 1, NotesFigure::Timeline).size() > 1);
         QVERIFY(lectureSlides({step}, Scheme::Light).pages.size() > 2);
         checkFigures(step, trace);
         checkSlides(step, {trace});
+        QVERIFY2(m_faults.isEmpty(), qPrintable(m_faults.join(u'\n')));
+    }
+
+    void aThirdColumnAppearsOnlyIfItFits()
+    {
+        Experiment experiment = LabTest::experiment(u"lookup-outside-no-key");
+        setClients(experiment, 3, ClientMode::SameRequest);
+        const Recording run = m_runs.play(experiment);
+        const RunTrace trace = buildTrace(run);
+        QFont font;
+        font.setPixelSize(14);
+        for (const auto &[width, columns] : {std::pair(700, 3), {400, 2}}) {
+            QCOMPARE(TraceLayout(trace, TraceFont(font), width).columnCount(), columns);
+            checkView(trace, run.events.size(), {width, 700}, font.pixelSize(), false);
+        }
         QVERIFY2(m_faults.isEmpty(), qPrintable(m_faults.join(u'\n')));
     }
 

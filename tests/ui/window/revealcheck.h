@@ -107,7 +107,7 @@ private:
         if (!view.isVisible())
             return {};
         const RunTrace known = buildTrace({run.experiment(), {}, run.events().first(diagram.position())},
-                                          {.request = diagram.tracedRequest()});
+                                          {.request = diagram.tracedRequest(), .hasFixedColumns = true});
         QStringList hints;
         if (view.trace().text() != known.text())
             hints << "gives away: " + view.trace().text();

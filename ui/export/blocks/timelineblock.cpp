@@ -16,6 +16,7 @@ namespace {
 
 constexpr qreal kMinOverviewWidth = 28;   ///< In lines of text.
 constexpr qreal kCaptionColumnWidth = 26; ///< Beside thin lanes, in units of the font size.
+constexpr qreal kRaceWidth = 34;          ///< Of two columns, in the same units.
 constexpr qreal kPrintedPitch = 1.55, kTightPitch = 1.35;
 // A pair that is wider would be printed below 7 pt, and one that is higher would not fit on a page. In pixels.
 constexpr qreal kMaxPairWidth = 756, kMaxPairHeight = 1'100;
@@ -84,6 +85,8 @@ qreal TimelineBlock::legibleWidth() const
 {
     if (!m_trace)
         return wantedWidth();
+    if (!m_trace->columns.isEmpty())
+        return kRaceWidth * m_traceFont.size();
     const qreal withThinLanes = (kCaptionColumnWidth + qreal(m_trace->lanes.size())) * m_traceFont.size();
     return std::min(withThinLanes, TraceLayout::wideWidth(m_trace->lanes, m_traceFont));
 }

@@ -20,6 +20,12 @@ using TraceStyle = TraceFont::Style;
 constexpr qreal kTraceLine = 1.25, kTraceHeader = 1.55, kTraceTextGap = 0.6, kCaptionIndent = 0.95, kThinLanePitch = 1.05;
 constexpr qreal kLaneTitleGap = 0.8, kMinCaptionRoom = 12, kRoomyCaption = 21, kMaxLaneSpread = 2.2, kChangePadding = 0.9;
 constexpr qreal kShortTitleGap = 0.22, kMaxThinLanesShare = 0.4;
+constexpr qreal kMinThirdColumn = 13, kColumnBarInset = 0.9, kColumnBarPitch = 0.8, kColumnArrowRoom = 1.3;
+
+int fittingColumnCount(const RunTrace &trace, qreal widthInUnits)
+{
+    return std::min(int(trace.columns.size()), std::max(2, int(widthInUnits / kMinThirdColumn)));
+}
 
 qreal laneWidth(const TraceLane &lane, const TraceFont &font)
 {
@@ -33,7 +39,8 @@ qreal laneWidth(const TraceLane &lane, const TraceFont &font)
 TraceStyle captionStyle(const TraceRow &row)
 {
     using Kind = TraceRow::Kind;
-    const bool isBold = row.isMessage() || row.kind == Kind::Kill || row.kind == Kind::PowerCut || row.kind == Kind::Group;
+    const bool isBold = row.isMessage() || row.kind == Kind::Kill || row.kind == Kind::PowerCut || row.kind == Kind::Group ||
+                        row.kind == Kind::Others;
     return isBold ? TraceStyle::Bold : row.kind == Kind::Step ? TraceStyle::Code : TraceStyle::Regular;
 }
 
@@ -108,13 +115,20 @@ private:
 
 TraceLayout::TraceLayout(RunTrace trace, TraceFont font, qreal width, qreal pitch, const RunTrace &expected)
     : m_trace(std::move(trace)), m_font(std::move(font)), m_width(width), m_rowHeight(std::floor(pitch * m_font.size())),
-      m_isThin(width < wideWidth(m_trace.lanes, m_font)), m_rowTops{0}
+      m_columnCount(fittingColumnCount(m_trace, width / m_font.size())),
+      m_isThin(m_columnCount == 0 && width < wideWidth(m_trace.lanes, m_font)), m_rowTops{0}
 {
     m_namesActors = m_isThin && std::ranges::count_if(m_trace.lanes, std::not_fn(&TraceLane::storesData)) > 2;
     m_actorWidth = m_font.width(TimelineText::tr("worker %1").arg(8));
-    placeLanes();
-    placeHeader();
-    const bool hasSameLanes = expected.lanes.size() == m_trace.lanes.size();
+    m_headerHeight = std::ceil(kTraceHeader * m_font.size());
+    m_laneX.resize(m_trace.lanes.size());
+    if (m_columnCount > 0) {
+        placeColumns();
+    } else {
+        placeLanes();
+        placeHeader();
+    }
+    const bool hasSameLanes = expected.lanes.size() == m_trace.lanes.size() && expected.columns == m_trace.columns;
     for (int index = 0; index < m_trace.rows.size(); ++index) {
         const int later = hasSameLanes && index < expected.rows.size() ? layOutRow(expected.rows[index]).lines : 1;
         m_rowTops << m_rowTops.constLast() + m_rowHeight +
@@ -137,11 +151,50 @@ qreal TraceLayout::pitchFor(qreal height) const
     return std::clamp((std::floor(m_rowHeight + spare) + 0.01) / m_font.size(), minPitch, maxPitch);
 }
 
+bool TraceLayout::isInColumn(int lane) const
+{
+    const int column = m_trace.lanes[lane].column;
+    return column >= 0 && column < m_columnCount;
+}
+
+TraceLayout::Cell TraceLayout::cellOf(const TraceRow &row) const
+{
+    if (m_columnCount == 0)
+        return {.right = m_width, .markerX = m_laneX[row.lane]};
+    const int column = m_trace.columnOf(row);
+    if (column < 0 || column >= m_columnCount)
+        return {.right = m_width, .markerX = kColumnBarInset * m_font.size(), .isAcross = true};
+    return {.left = columnLeft(column), .right = columnLeft(column + 1), .markerX = m_laneX[row.lane]};
+}
+
+/// A column begins with the bars of its workers, side by side. Its client has no line, and shares the place of the first.
+void TraceLayout::placeColumns()
+{
+    const qreal unit = m_font.size();
+    int titleLines = 1;
+    for (int column = 0; column < m_columnCount; ++column) {
+        const qreal firstBar = columnLeft(column) + kColumnBarInset * unit;
+        int bars = 0;
+        for (int lane = 0; lane < m_trace.lanes.size(); ++lane) {
+            if (m_trace.lanes[lane].column != column)
+                continue;
+            m_laneX[lane] = firstBar + bars * kColumnBarPitch * unit;
+            bars += m_trace.lanes[lane].kind == TraceLane::Kind::Client ? 0 : 1;
+        }
+        m_columnTextX << firstBar + (std::max(0, bars - 1) * kColumnBarPitch + kCaptionIndent) * unit;
+        const qreal right = columnLeft(column + 1);
+        TextFlow title(m_font, m_columnTextX.constLast(), right, right, kTraceLine * unit / 2);
+        title.add({.text = m_trace.columns[column], .style = TraceStyle::Bold});
+        m_header += title.texts();
+        titleLines = std::max(titleLines, title.lines());
+    }
+    m_headerHeight += std::ceil((titleLines - 1) * kTraceLine * unit);
+}
+
 void TraceLayout::placeLanes()
 {
     const QList<TraceLane> &lanes = m_trace.lanes;
     const qreal unit = m_font.size();
-    m_laneX.resize(lanes.size());
     for (const TraceLane &lane : lanes)
         m_laneWidths << laneWidth(lane, m_font);
     if (m_isThin)
@@ -181,7 +234,6 @@ void TraceLayout::placeThinLanes()
 void TraceLayout::placeHeader()
 {
     const qreal unit = m_font.size();
-    m_headerHeight = std::ceil(kTraceHeader * unit);
     if (m_isThin)
         return placeShortTitles();
     for (int index = 0; index < m_trace.lanes.size(); ++index) {
@@ -222,8 +274,7 @@ void TraceLayout::placeKeyToShortTitles(qreal left)
     for (const TraceLane &lane : std::as_const(m_trace.lanes)) {
         const QString entry = withoutNumber(lane.shortTitle()) + QStringLiteral(" = ") + withoutNumber(lane.title);
         const qreal width = m_font.width(entry);
-        if (!lane.isShown || lane.storesData() || lane.owner == TraceLane::otherClients || entries.contains(entry) ||
-            left + width > m_width)
+        if (!lane.isShown || lane.storesData() || entries.contains(entry) || left + width > m_width)
             continue;
         entries << entry;
         m_header << Text{.text = entry, .rect = {left, 0, width, kTraceLine * unit}};
@@ -233,6 +284,11 @@ void TraceLayout::placeKeyToShortTitles(qreal left)
 
 qreal TraceLayout::captionX(const TraceRow &row) const
 {
+    if (m_columnCount > 0) {
+        const Cell cell = cellOf(row);
+        const qreal left = cell.isAcross ? cell.markerX + kCaptionIndent * m_font.size() : m_columnTextX[m_trace.columnOf(row)];
+        return left + (row.isMessage() && row.arrow != TraceRow::Arrow::None ? kColumnArrowRoom * m_font.size() : 0);
+    }
     const QList<TraceLane> &lanes = m_trace.lanes;
     int lane = row.isMessage() ? std::max(row.lane, row.target) : row.lane;
     if (m_isThin)
@@ -242,7 +298,12 @@ qreal TraceLayout::captionX(const TraceRow &row) const
     return m_laneX[lane] + kCaptionIndent * m_font.size();
 }
 
-/// It is centred on its lane, and grows to the left if its text is long.
+bool TraceLayout::namesActor(const TraceRow &row) const
+{
+    return !row.actor.isEmpty() && (m_namesActors || cellOf(row).isAcross);
+}
+
+/// It is centred on its lane, or else ends with its cell. It grows to the left if its text is long.
 QRectF TraceLayout::changeBox(const TraceRow &row) const
 {
     if (row.change.isEmpty())
@@ -251,14 +312,15 @@ QRectF TraceLayout::changeBox(const TraceRow &row) const
     const qreal needed = m_font.width(row.change,
                                       row.changeKind == TraceRow::Change::Harmful ? TraceStyle::Bold : TraceStyle::Regular) +
                          kChangePadding * unit;
-    const qreal usual = m_isThin ? 0 : m_laneWidths[row.target] - 0.4 * unit;
-    const qreal right = m_isThin ? m_width - 0.2 * unit : m_laneX[row.target] + usual / 2, width = std::max(needed, usual);
+    const qreal usual = hasStoreLanes() ? m_laneWidths[row.target] - 0.4 * unit : 0;
+    const qreal right = hasStoreLanes() ? m_laneX[row.target] + usual / 2 : cellOf(row).right - 0.2 * unit;
+    const qreal width = std::max(needed, usual);
     return {right - width, (m_rowHeight - height) / 2, width, height};
 }
 
 QList<TraceLayout::Text> TraceLayout::textsOf(const TraceRow &row) const
 {
-    QList<Text> texts{{m_namesActors ? row.actor : QString()},
+    QList<Text> texts{{namesActor(row) ? row.actor : QString()},
                       {row.line > 0 ? TimelineText::tr("line %1").arg(row.line) : QString()},
                       {row.caption, Text::Role::Caption, captionStyle(row)},
                       {row.detail, Text::Role::Detail},
@@ -273,18 +335,18 @@ bool TraceLayout::isShort(const TraceRow &row) const
     if (row.line > 0 || (row.change.isEmpty() && m_trace.lanes[std::max(row.lane, row.target)].storesData()))
         return false;
     const qreal unit = m_font.size();
-    const qreal actor = m_namesActors && !row.actor.isEmpty() ? std::max(m_font.width(row.actor), m_actorWidth) : 0;
+    const qreal actor = namesActor(row) ? std::max(m_font.width(row.actor), m_actorWidth) : 0;
     const qreal texts = m_font.width(row.caption, captionStyle(row)) + m_font.width(row.detail) + m_font.width(row.proof);
     return captionX(row) + actor + texts + (3 * kTraceTextGap + 0.4) * unit <=
-           (row.change.isEmpty() ? m_width : changeBox(row).left());
+           (row.change.isEmpty() ? cellOf(row).right : changeBox(row).left());
 }
 
 TraceLayout::Row TraceLayout::layOutRow(const TraceRow &row) const
 {
-    const qreal unit = m_font.size(), left = captionX(row), right = m_width - 0.2 * unit;
+    const qreal unit = m_font.size(), left = captionX(row), right = cellOf(row).right - 0.2 * unit;
     QList<Text> texts = textsOf(row);
     Row result{.texts = {}, .change = changeBox(row)};
-    if (!result.change.isNull() && m_isThin && result.change.left() < left - 0.5 * unit) { // A box cannot wrap.
+    if (!result.change.isNull() && !hasStoreLanes() && result.change.left() < left - 0.5 * unit) { // A box cannot wrap.
         result.change = {};
         texts.append({QStringLiteral("→ ") + row.change, Text::Role::Caption,
                       row.changeKind == TraceRow::Change::Harmful ? TraceStyle::Bold : TraceStyle::Regular});
@@ -292,7 +354,7 @@ TraceLayout::Row TraceLayout::layOutRow(const TraceRow &row) const
     qreal firstRight = right;
     if (!result.change.isNull())
         firstRight = result.change.left() - 0.4 * unit;
-    else if (const int store = std::max(row.lane, row.target); !m_isThin && row.kind != TraceRow::Kind::State &&
+    else if (const int store = std::max(row.lane, row.target); hasStoreLanes() && row.kind != TraceRow::Kind::State &&
                                                                row.kind != TraceRow::Kind::PowerCut &&
                                                                m_trace.lanes[store].storesData())
         firstRight = m_laneX[store] - 3 * unit; // An unanswered call, or a crash of the service.
@@ -301,7 +363,7 @@ TraceLayout::Row TraceLayout::layOutRow(const TraceRow &row) const
     TextFlow flow(m_font, left, isCrowded ? right : firstRight, right, m_rowHeight / 2);
     for (const Text &text : texts) {
         flow.add(text);
-        if (m_namesActors && &text == &texts.constFirst() && !row.actor.isEmpty()) // The captions then start in one column.
+        if (namesActor(row) && &text == &texts.constFirst()) // The captions then start in one column.
             flow.advanceTo(left + m_actorWidth + kTraceTextGap * unit);
     }
     if (isCrowded && !result.change.isNull()) { // The box goes below the text.

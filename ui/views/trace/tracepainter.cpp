@@ -27,30 +27,41 @@ public:
     TraceRowPainter(QPainter &painter, const TraceLayout &layout, const Colors &colors, const TraceState &state, int index)
         : m_painter(painter), m_layout(layout), m_colors(colors), m_state(state), m_index(index),
           m_row(layout.trace().rows[index]), m_geometry(layout.row(index)), m_unit(layout.font().size()),
-          m_height(layout.rowTop(index + 1) - layout.rowTop(index)), m_y(layout.rowHeight() / 2), m_x(layout.laneX(m_row.lane)),
-          m_isHighlighted(m_row.isHighlighted())
+          m_height(layout.rowTop(index + 1) - layout.rowTop(index)), m_y(layout.rowHeight() / 2), m_cell(layout.cellOf(m_row)),
+          m_x(m_cell.markerX), m_isHighlighted(m_row.isHighlighted())
     {
         const bool isSelected = state.selectedClient >= 0 && m_row.client == state.selectedClient &&
                                 (state.selectedAttempt == 0 || m_row.attempt == state.selectedAttempt);
-        m_background = m_isHighlighted ? colors.badFill : isSelected ? colors.transactionFill : colors.base;
+        if (m_isHighlighted)
+            m_background = colors.badFill;
+        else if (isSelected)
+            m_background = colors.transactionFill;
+        else
+            m_background = m_cell.isAcross ? colors.window : colors.base;
     }
 
     void paint()
     {
         paintBackground();
-        paintLanes();
+        if (!m_cell.isAcross) {
+            paintLines();
+            paintBars();
+        }
         if (m_row.kind == Kind::PowerCut) {
             m_painter.setPen(QPen(ink(m_colors.bad), 0.13 * m_unit, Qt::DashLine, Qt::FlatCap));
             m_painter.drawLine(QLineF(0, m_y, m_layout.width(), m_y));
         }
-        paintArrow();
+        if (isRace())
+            paintArrowBeforeText();
+        else
+            paintArrowBetweenLanes();
         paintTexts();
         paintMarker();
         paintChange();
         if (m_index == m_state.cursorRow) {
             m_painter.setPen(QPen(m_colors.transaction, std::max(1.5, 0.11 * m_unit)));
             m_painter.setBrush(Qt::NoBrush);
-            m_painter.drawRect(QRectF(1, 1, m_layout.width() - 2, m_height - 2));
+            m_painter.drawRect(cellRect().adjusted(1, 1, -1, -1));
         }
     }
 
@@ -58,6 +69,9 @@ private:
     using Kind = TraceRow::Kind;
     using Arrow = TraceRow::Arrow;
     using Role = TraceLayout::Text::Role;
+
+    bool isRace() const { return m_layout.columnCount() > 0; }
+    QRectF cellRect() const { return {m_cell.left, 0, m_cell.right - m_cell.left, m_height}; }
 
     /// Opaque, because translucent drawing is much slower.
     QColor ink(const QColor &color) const
@@ -81,22 +95,30 @@ private:
     void paintBackground()
     {
         if (m_background != m_colors.base)
-            fill({0, 0, m_layout.width(), m_height}, m_background);
+            fill(cellRect(), m_background);
         if (m_isHighlighted) // It remains without colour.
-            fill({0, 0, 0.22 * m_unit, m_height}, m_colors.bad);
+            fill({m_cell.left, 0, 0.22 * m_unit, m_height}, m_colors.bad);
         if (m_index == m_state.differingRow)
             fill({0, 0, m_layout.width(), std::max(2.0, 0.14 * m_unit)}, m_colors.warn);
     }
 
-    void paintLanes()
+    void paintLines()
     {
         const QList<TraceLane> &lanes = m_layout.trace().lanes;
         const qreal thickness = std::max(1.0, std::round(0.1 * m_unit));
-        for (int lane = 0; lane < lanes.size(); ++lane) {
+        for (int column = 1; column < m_layout.columnCount(); ++column)
+            fill({m_layout.columnLeft(column) - thickness, 0, thickness, m_height}, m_colors.line);
+        for (int lane = 0; !isRace() && lane < lanes.size(); ++lane) {
             if (lanes[lane].isShown && (lanes[lane].kind == TraceLane::Kind::Client || lanes[lane].storesData()))
                 fill({m_layout.laneX(lane) - thickness / 2, 0, thickness, m_height}, m_colors.line);
         }
+    }
+
+    void paintBars()
+    {
         for (const TraceBar &bar : m_row.bars) {
+            if (isRace() && !m_layout.isInColumn(bar.lane))
+                continue;
             paintBar(bar.lane, bar.above, 0, m_y + (bar.below < bar.above ? 0.3 * m_unit : 0));
             paintBar(bar.lane, bar.below,
                      m_y + (bar.below > bar.above   ? -0.3
@@ -125,7 +147,19 @@ private:
         return end;
     }
 
-    void paintArrow()
+    /// A request points to the right, and a reply to the left.
+    void paintArrowBeforeText()
+    {
+        if (!m_row.isMessage() || m_row.arrow == Arrow::None)
+            return;
+        const qreal right = m_geometry.texts.constFirst().rect.left() - 0.35 * m_unit, left = right - 0.95 * m_unit;
+        if (m_row.kind == Kind::Request)
+            paintArrow(left, right);
+        else
+            paintArrow(right, left);
+    }
+
+    void paintArrowBetweenLanes()
     {
         if (m_row.arrow == Arrow::None || m_row.target < 0)
             return;
@@ -143,6 +177,12 @@ private:
             from += gap;
         else if (m_row.arrow != Arrow::Delivered)
             to -= gap;
+        paintArrow(from, to);
+    }
+
+    void paintArrow(qreal from, qreal to)
+    {
+        const qreal direction = to < from ? -1 : 1;
         const bool isBad = m_row.arrow == Arrow::Lost || (!m_row.isMessage() && m_row.changeKind == TraceRow::Change::Harmful);
         const QColor color = ink(isBad ? m_colors.bad : m_colors.dim);
         const qreal head = 0.48 * m_unit, thickness = std::max(1.0, 0.085 * m_unit);
@@ -172,7 +212,7 @@ private:
     void paintTexts()
     {
         for (const TraceLayout::Text &text : m_geometry.texts) { // Lanes must not strike it out.
-            if (!m_layout.isThin() || m_row.kind == Kind::PowerCut)
+            if ((!m_layout.isThin() && !isRace()) || m_row.kind == Kind::PowerCut)
                 fill(text.rect.adjusted(-0.32 * m_unit, 0.08 * m_unit, 0.32 * m_unit, -0.04 * m_unit), m_background);
         }
         for (const TraceLayout::Text &text : m_geometry.texts)
@@ -192,12 +232,14 @@ private:
         const bool isInTransaction = bar != m_row.bars.end() &&
                                      std::max(bar->above, bar->below) == TraceBar::State::InTransaction;
         if (m_row.kind == Kind::Kill) {
-            paintDot(m_y, m_layout.isThin() ? 0.52 : 0.62, m_colors.bad);
+            paintDot(m_y, m_layout.isThin() || isRace() ? 0.52 : 0.62, m_colors.bad);
             m_painter.setPen(roundPen(m_colors.base, 0.12 * m_unit));
             paintCross(m_painter, {m_x, m_y}, 0.22 * m_unit);
-        } else if (m_row.kind == Kind::Group) {
+        } else if (m_row.kind == Kind::Group || m_row.kind == Kind::Others) {
             for (const qreal offset : {-0.42, 0.0, 0.42})
                 paintDot(m_y + offset * m_unit, 0.16, m_colors.dim);
+        } else if (m_cell.isAcross) {
+            return;
         } else if (m_row.kind == Kind::Step) {
             paintDot(m_y, isInTransaction ? 0.13 : 0.27, isInTransaction ? m_colors.base : m_colors.transaction);
         } else if (m_row.kind == Kind::Note || (m_row.isMessage() && m_row.arrow == Arrow::None)) {
@@ -229,7 +271,9 @@ private:
     const TraceRow &m_row;
     TraceLayout::Row m_geometry;
     qreal m_unit, m_height;
-    qreal m_y, m_x; ///< Of the row's marker.
+    qreal m_y; ///< Of the row's marker, like m_x.
+    TraceLayout::Cell m_cell;
+    qreal m_x;
     bool m_isHighlighted;
     QColor m_background;
 };
@@ -242,7 +286,7 @@ void paintTrace(QPainter &painter, const TraceLayout &layout, const Colors &colo
     painter.setRenderHint(QPainter::Antialiasing);
     painter.setLayoutDirection(Qt::LeftToRight);
     for (const TraceLayout::Text &title : layout.header())
-        drawTraceText(painter, layout.font(), title, colors.dim);
+        drawTraceText(painter, layout.font(), title, layout.columnCount() > 0 ? colors.text : colors.dim);
     painter.translate(0, layout.headerHeight());
     for (int row = first; row < end; ++row) {
         TraceRowPainter(painter, layout, colors, state, row).paint();

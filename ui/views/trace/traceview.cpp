@@ -223,7 +223,7 @@ void TraceView::reveal()
     } else if (highlighted >= 0) {
         bar.setValue(std::min(highlighted, itemCount() - bar.pageStep()));
     } else {
-        const int row = std::max(0, m_currentRow);
+        const int row = std::max(0, isAtEnd() && !m_hasPickedRow ? itemCount() - 1 : m_currentRow);
         bar.setValue(std::clamp(bar.value(), row - 2 * bar.pageStep(), row));
         while (visibleRows().second <= row && bar.value() < bar.maximum())
             bar.setValue(bar.value() + 1);

@@ -134,7 +134,7 @@ private Q_SLOTS:
                  qPrintable(texts().join(u'|')));
     }
 
-    void aRaceStartsWithoutAKillAndLabelsEachLane()
+    void aRaceStartsWithoutAKillAndHasTwoColumns()
     {
         openWindow({1366, 768});
         chooseClients(u"same");
@@ -146,15 +146,8 @@ private Q_SLOTS:
             settle();
             const TraceReader trace(&timeline());
             const TraceLayout &layout = trace.view().traceLayout();
-            const QList<TraceLane> &lanes = layout.trace().lanes;
-            QCOMPARE(lanes.size(), 2 * clients.toInt() + 1);
-            for (int lane = 0; lane < lanes.size(); ++lane) {
-                const TraceLayout::Text &title = layout.header()[lane];
-                QVERIFY(qAbs(title.rect.center().x() - layout.laneX(lane)) < 1 && !title.text.contains(u','));
-                QVERIFY(lane == 0 || title.rect.left() > layout.header()[lane - 1].rect.right());
-            }
-            QCOMPARE(layout.header()[8].text, "C5");
-            QVERIFY(!trace.text().contains("worker of") && !trace.text().contains("more"));
+            QCOMPARE(layout.columnCount(), 2);
+            QCOMPARE(trace.rows().constLast().count, clients.toInt() - 2);
         }
     }
 };
