@@ -121,8 +121,8 @@ int windowCommand(const Invocation &call, const Options &options)
         QTextStream(stdout) << "retrylab " RETRYLAB_VERSION "\n";
         return ExitOk;
     }
-    const bool hasExperiment = call.has(u"design") || call.has(u"kill") || call.has(u"power-cut") || call.has(u"journal") ||
-                               call.has(u"synchronous") || call.has(u"clients");
+    const bool hasExperiment = call.has(u"design") || call.has(u"kill") || call.has(u"power-cut") || call.has(u"lost-reply") ||
+                               call.has(u"journal") || call.has(u"synchronous") || call.has(u"clients");
     Experiment base = options.base;
     setClients(base, base.clients, ClientMode::DifferentRequests);
     if (base.fault.target == FaultTarget())

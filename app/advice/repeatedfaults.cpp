@@ -24,7 +24,7 @@ bool addFault(Experiment &experiment, const Event &fault)
     if (fault.kind == EventKind::Killed && fault.step >= 0) {
         experiment = killedWhere(experiment, fault.step, fault.op, fault.relay);
     } else if (fault.kind == EventKind::Replied && fault.lost) {
-        experiment.script.dropsFirstReply = true;
+        experiment.fault.losesReply = true;
     } else if (fault.kind == EventKind::MessageDoubled && !fault.reply) {
         experiment.messages = true;
         experiment.schedule = {{Choice::Kind::Copy, 0}};

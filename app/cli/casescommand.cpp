@@ -128,7 +128,7 @@ int checkCommand(const Invocation &call, const Options &options)
             return usageError(other.error().text());
         base.retryDesign = *other;
     }
-    QList<Case> cases = killPointCases(base);
+    QList<Case> cases = base.fault.losesReply ? QList{lostReplyCase(base)} : killPointCases(base);
     if (call.has(u"inside")) {
         const QString inside = call.value(u"inside");
         const auto step = stepFromId(inside);

@@ -117,6 +117,11 @@ Option optionalKill(const QString &help, const QString &byDefault = {})
     return option;
 }
 
+Option lostReplyOption()
+{
+    return fieldOption(u"lost-reply"_s, {}, CommandLineText::tr("Lose the reply instead of killing the worker."), Listing::Own);
+}
+
 Option listedAs(Listing listing, Option option)
 {
     option.listing = listing;
@@ -223,6 +228,7 @@ CommandSpec windowRow(const CommonOptions &common)
                     fieldOption(u"clients"_s, u"N"_s, CommandLineText::tr("Number of clients, each with its own request."),
                                 Listing::Own),
                     fieldOption(u"power-cut"_s, {}, CommandLineText::tr("Simulate a power cut instead of a kill."), Listing::Own),
+                    lostReplyOption(),
                     listedAs(Listing::Own, common.journal),
                     listedAs(Listing::Own, common.synchronous),
                     choiceOption(u"theme"_s, u"THEME"_s, CommandLineText::tr("Colour theme."), {u"light"_s, u"dark"_s}),
@@ -274,6 +280,7 @@ CommandSpec trafficRow(const CommonOptions &common)
                               number(u"workers"_s, CommandLineText::tr("Number of requests handled concurrently."),
                                      trafficWorkers),
                               kill,
+                              lostReplyOption(),
                               {u"kill-rate"_s, Type::Text, u"SHARE"_s,
                                CommandLineText::tr(
                                    "Hit this share of the attempts instead, from 0 to 1. The seed decides which.")},
@@ -383,6 +390,7 @@ CommandSpec checkRow(const CommonOptions &common)
                                               CommandLineText::tr("Simulate a power cut instead of a kill, and show each "
                                                                   "distinct outcome, worst first."),
                                               Listing::Own),
+                                  lostReplyOption(),
                                   {u"inside"_s, Type::Step, u"STEP"_s,
                                    CommandLineText::tr("Kill before every file operation of this step, such as commit.")},
                                   {u"retry-design"_s, Type::Design, u"DESIGN"_s,
@@ -760,6 +768,7 @@ QList<CommandSpec> figureRows(const CommonOptions &common)
             {designArgument(),
              {u"kill"_s, Type::KillPoint, u"POINT"_s, CommandLineText::tr("The kill point to illustrate.")},
              fieldOption(u"power-cut"_s, {}, CommandLineText::tr("Simulate a power cut instead of a kill."), Listing::Own),
+             lostReplyOption(),
              common.journal,
              common.synchronous}),
         row(u"figure levels"_s, CommandLineText::tr("draw the verdict at each kill point and synchronous level"),

@@ -99,6 +99,10 @@ Result<Options> Options::read(const Invocation &call)
         if (option.field && (call.has(option.name) || !option.defaultValue.isEmpty()))
             option.field->setText(options.base, option.takesValue() ? call.value(option.name) : QStringLiteral("true"));
     }
+    for (const QString &crash : {QStringLiteral("kill"), QStringLiteral("power-cut"), QStringLiteral("inside")}) {
+        if (options.base.fault.losesReply && call.has(crash))
+            return badArgument(CommandLineText::tr("--lost-reply and --%1 cannot be used together").arg(crash));
+    }
     if (const QString problem = options.base.problem(); !problem.isEmpty())
         return badArgument(problem);
 

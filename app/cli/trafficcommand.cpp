@@ -19,8 +19,8 @@ Result<FaultTarget> killTargetOf(const Invocation &call, const Experiment &traff
     const bool hasRate = call.has(u"kill-rate"), hasRequest = call.has(u"kill-request");
     if (hasRate && hasRequest)
         return badArgument(CommandLineText::tr("--kill-rate and --kill-request cannot be used together"));
-    if ((hasRate || hasRequest) && !traffic.fault.place)
-        return badArgument(CommandLineText::tr("--%1 requires --kill POINT").arg(hasRate ? u"kill-rate" : u"kill-request"));
+    if ((hasRate || hasRequest) && !traffic.fault.isSet())
+        return badArgument(CommandLineText::tr("--%1 requires --kill POINT or --lost-reply").arg(hasRate ? u"kill-rate" : u"kill-request"));
     if (hasRequest)
         return FaultTarget::onlyRequest(call.integer(u"kill-request"));
     if (!hasRate)

@@ -38,7 +38,7 @@ FaultPlan planOfCheck(const GuaranteeCheck &check)
     check.settings.applyTo(base);
     switch (check.kind) {
     case CheckKind::Expiry:
-        base.script.dropsFirstReply = true;
+        base.fault = Fault::lostReply();
         base.keepSeconds = base.retryAfterSeconds = check.design.maxAgeSeconds;
         return {{Case{{}, withFinalRetries(base)}}};
     case CheckKind::Reuse: base.script.followUps << FollowUp::RetryWithOtherPayload; return {{Case{{}, base}}};

@@ -1,4 +1,4 @@
-// The prediction question that follows a crash.
+// The prediction question that follows a crash or a lost reply.
 #include "model/history/moment.h"
 #include "narration/headlineparts.h"
 #include "support/i18n/duration.h"
@@ -22,11 +22,60 @@ int clientInQuestion(const Moment &now, const Moment::Kill &kill)
     return willRetry && client.request == first->request ? first->client : kill.client;
 }
 
+/// None if the request has several items, because each has its own count.
+std::optional<Counted> effectInQuestion(const Design &design)
+{
+    if (design.sendsMail())
+        return Counted::Mails;
+    if (design.charges())
+        return Counted::Charges;
+    return design.itemCount() > 1 ? std::nullopt : std::optional(Counted::Jobs);
+}
+
+/// A running worker would give the answer away.
+bool hasBusyWorker(const Moment &now)
+{
+    return std::ranges::any_of(now.workers(), [](const WorkerStatus &worker) {
+        return worker.phase == WorkerStatus::Phase::AtStep || worker.phase == WorkerStatus::Phase::Blocked;
+    });
+}
+
+std::optional<CrashQuestion> questionAboutRetry(const Moment &now, int client, const Request &request, int tryNo)
+{
+    const Experiment &experiment = now.experiment();
+    const std::optional<Counted> effect = effectInQuestion(experiment.design);
+    if (!effect)
+        return std::nullopt;
+    CrashQuestion question{*effect, request};
+    question.isQueue = experiment.design.isQueue();
+    question.mayCorrupt = offersCorruption(experiment);
+    question.client = now.clients().size() > 1 ? client : -1;
+    if (experiment.retryAfterSeconds && experiment.keepSeconds && tryNo == 1)
+        question.late = {*experiment.retryAfterSeconds, *experiment.keepSeconds};
+    return question;
+}
+
+std::optional<CrashQuestion> questionAfterLostReply(const Moment &now, const Event &backoff)
+{
+    const auto &lost = now.firstLostReply();
+    if (!lost || now.kill() || now.experiment().isTraffic() || hasBusyWorker(now))
+        return std::nullopt;
+    if (backoff.client != lost->client || backoff.tryNo != lost->tryNo || now.clients()[lost->client].request != lost->request)
+        return std::nullopt;
+    std::optional<CrashQuestion> question = questionAboutRetry(now, lost->client, lost->request, lost->tryNo);
+    if (!question || answerTo(*question, now) >= 2)
+        return std::nullopt;
+    question->lostReply = true;
+    return question;
+}
+
 /// The question about a power cut names that itself.
 QString crashSentence(const CrashQuestion &question)
 {
     if (question.powerCut)
         return {};
+    if (question.lostReply)
+        return question.isQueue ? HeadlineText::tr("The network lost the ack.") : HeadlineText::tr("The network lost the reply.");
     if (question.relay)
         return HeadlineText::tr("The relay crashed.");
     return question.isQueue ? HeadlineText::tr("The consumer crashed.") : HeadlineText::tr("The server crashed.");
@@ -58,16 +107,15 @@ bool offersCorruption(const Experiment &experiment)
 
 std::optional<CrashQuestion> questionNow(const Moment &now, const Event &last)
 {
+    if (last.kind == EventKind::ClientBacksOff)
+        return questionAfterLostReply(now, last);
     const auto &kill = now.kill();
     if (!kill || now.experiment().isTraffic() || last.kind != (kill->powerCut ? EventKind::FilesSeen : EventKind::FileRead))
         return std::nullopt;
     if (kill->powerCut && now.experiment().cutOutcome > 0)
         return std::nullopt; // The user has chosen the outcome.
-    const auto isBusy = [](const WorkerStatus &worker) {
-        return worker.phase == WorkerStatus::Phase::AtStep || worker.phase == WorkerStatus::Phase::Blocked;
-    };
-    if (std::any_of(now.workers().begin(), now.workers().end(), isBusy))
-        return std::nullopt;                                            // A running worker would give the answer away.
+    if (hasBusyWorker(now))
+        return std::nullopt;
     const auto unlessAnswered = [&now](const CrashQuestion &question) { // Only a power cut can remove a duplicate.
         // The run continues from the worst outcome among all requests, which need not be the worst for this one.
         if (const Experiment &e = now.experiment(); question.powerCut && e.plannedRequests() > (e.sharedRequest ? e.clients : 1))
@@ -77,7 +125,6 @@ std::optional<CrashQuestion> questionNow(const Moment &now, const Event &last)
                                                .mayCorrupt = question.mayCorrupt});
         return question.powerCut || answerTo(question, now) < 2 ? std::optional(question) : std::nullopt;
     };
-    const Design &design = now.experiment().design;
     if (kill->relay) {
         const bool isOne = now.outbox().size() == 1;
         const Origin origin = now.outbox().value(0).origin;
@@ -91,19 +138,14 @@ std::optional<CrashQuestion> questionNow(const Moment &now, const Event &last)
         return std::nullopt;
     if (kill->replied && !kill->powerCut)
         return std::nullopt; // The client will not retry.
-    if (design.itemCount() > 1 && !design.sendsMail() && !design.charges())
-        return std::nullopt; // Each item has its own count.
-    const Counted of = design.sendsMail() ? Counted::Mails : design.charges() ? Counted::Charges : Counted::Jobs;
-    const bool hasResult = kill->replied && now.clients()[kill->client].state == Moment::Client::State::Answered;
     const int client = clientInQuestion(now, *kill);
     const Request &request = client == kill->client ? now.workers()[kill->worker].request : now.clients()[client].request;
-    CrashQuestion question{of, request, false, {}, kill->powerCut, hasResult};
-    question.isQueue = design.isQueue();
-    question.mayCorrupt = offersCorruption(now.experiment());
-    question.client = now.clients().size() > 1 ? client : -1;
-    if (const Experiment &e = now.experiment(); e.retryAfterSeconds && e.keepSeconds && kill->tryNo == 1)
-        question.late = {*e.retryAfterSeconds, *e.keepSeconds};
-    return unlessAnswered(question);
+    std::optional<CrashQuestion> question = questionAboutRetry(now, client, request, kill->tryNo);
+    if (!question)
+        return std::nullopt;
+    question->powerCut = kill->powerCut;
+    question->wasReplied = kill->replied && now.clients()[kill->client].state == Moment::Client::State::Answered;
+    return unlessAnswered(*question);
 }
 
 std::pair<QString, QString> wordsOf(const CrashQuestion &question)

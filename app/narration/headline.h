@@ -7,7 +7,7 @@ namespace retrylab {
 
 class Moment;
 
-/// A multiple-choice question about a run. By default it is "How many will there be in the end?", asked after a crash and before
+/// A multiple-choice question about a run. By default it is "How many will there be in the end?", asked after a fault and before
 /// the retry. prediction.h has the choices.
 struct CrashQuestion
 {
@@ -31,6 +31,7 @@ struct CrashQuestion
     Topic topic = Topic::Count;
     bool mayCorrupt = false; ///< A corrupt database is among the choices.
     QString wording = {};    ///< A lecturer's text, which replaces the standard one.
+    bool lostReply = false;  ///< Nothing crashed: the network dropped the reply.
     bool operator==(const CrashQuestion &) const = default;
 };
 
@@ -38,6 +39,7 @@ struct CrashQuestion
 bool offersCorruption(const Experiment &experiment);
 /// Returns a question only if the last event is the first read of the file after a crash, a retry will follow, and no running
 /// worker could give the answer away. After a power cut, the question comes just before that read, even if nobody will retry.
+/// After the first lost reply, it comes when that client has timed out and waits to retry.
 std::optional<CrashQuestion> questionNow(const Moment &now, const Event &last);
 
 /// The current state in a few words, for a projector, and one sentence about it. Every output shows both.

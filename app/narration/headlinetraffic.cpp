@@ -21,6 +21,8 @@ QString harmlessSoFarText(const Moment &now, const TrafficScore &score)
         return score.kills == 1 ? HeadlineText::tr("1 kill so far, and nothing duplicated or lost.")
                                 : HeadlineText::tr("%L1 kills so far, and nothing duplicated or lost.").arg(score.kills);
     }
+    if (now.experiment().fault.losesReply)
+        return HeadlineText::tr("Lost replies so far: %L1. No request is duplicated or lost.").arg(score.lostReplies);
     if (hasRetriesWithoutCrash(score) && !now.experiment().fault.place) {
         return score.retries == 1 ? HeadlineText::tr("1 retry so far, and nothing duplicated or lost.")
                                   : HeadlineText::tr("%L1 retries so far, and nothing duplicated or lost.").arg(score.retries);

@@ -200,7 +200,9 @@ QString reductionCaveat(const Experiment &settings)
 {
     if (settings.isTraffic())
         return HeadlineText::tr("Tested without traffic: one request from each client.");
-    if (settings.script != Script() || !settings.schedule.isEmpty() || settings.messages || !settings.askAgain)
+    if (settings.fault.losesReply)
+        return HeadlineText::tr("Tested with crashes in place of the lost reply.");
+    if (settings.script != Script() || !settings.schedule.isEmpty() || settings.messages)
         return HeadlineText::tr("Tested without the manual or scripted actions of the live run.");
     return settings.emptyFirst ? QString() : HeadlineText::tr("Tested on empty tables.");
 }

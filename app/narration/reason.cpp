@@ -172,9 +172,19 @@ RunReason reasonOfHarmlessRun(const Moment &end, int request)
         return prevention;
     if (effectOfCut != ReasonKind::None)
         return {effectOfCut};
-    if (end.experiment().isTraffic() && end.totals().retries > 0 && end.totals().kills == 0 && !end.hasLostPower())
+    const bool wasHit = end.totals().kills + end.totals().lostReplies > 0 || end.hasLostPower();
+    if (end.experiment().isTraffic() && end.totals().retries > 0 && !wasHit)
         return {ReasonKind::RetriesWithoutCrash};
     return prevention;
+}
+
+/// The request of the last crash, or else of the first lost reply. -1 if there is none.
+int requestHitByFault(const Moment &now)
+{
+    if (const auto &kill = now.kill())
+        return now.assessment().indexOfWorker(kill->worker);
+    const auto &lost = now.firstLostReply();
+    return lost ? now.assessment().indexOf(lost->request) : -1;
 }
 
 RunReason reasonOfRunningTraffic(const Moment &now)
@@ -201,7 +211,7 @@ int keyRequest(const Moment &moment)
         if (cells[index].state == notable->state && moment.assessment().requests()[index].wasKilled)
             return index;
     }
-    const int hit = moment.kill() ? moment.assessment().indexOfWorker(moment.kill()->worker) : -1;
+    const int hit = requestHitByFault(moment);
     return hit >= 0 && cells[hit].state == notable->state ? hit : int(notable - cells.begin());
 }
 

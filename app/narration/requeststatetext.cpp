@@ -88,9 +88,12 @@ QList<std::pair<QString, qint64>> namedCounts(const TrafficScore &score)
 {
     using enum RequestState;
     QList<std::pair<QString, qint64>> counts{
-        {RequestStateText::tr("requests"), std::accumulate(score.byState.begin(), score.byState.end(), 0)},
-        {RequestStateText::tr("kills"), score.kills},
-        {RequestStateText::tr("retries"), score.retries}};
+        {RequestStateText::tr("requests"), std::accumulate(score.byState.begin(), score.byState.end(), 0)}};
+    if (score.kills > 0 || score.lostReplies == 0)
+        counts.emplaceBack(RequestStateText::tr("kills"), score.kills);
+    if (score.lostReplies > 0)
+        counts.emplaceBack(RequestStateText::tr("lost replies"), score.lostReplies);
+    counts.emplaceBack(RequestStateText::tr("retries"), score.retries);
     if (score.count(Corrupt) == 0)
         counts += {{stateName(Once), score.once}, {stateName(Duplicated), score.duplicate}, {stateName(Lost), score.lost}};
     for (const RequestState state : {Corrupt, ReusedId, HalfDone, GaveUp, Deleted, NotDone, Unanswered, Uncertain, Repaired,

@@ -46,7 +46,9 @@ QString distinguishingSettings(const TrafficSummary &row, const QList<TrafficSum
         parts << ScoreText::tr("seed %1").arg(own.policy.seed);
     if (own.fault.place)
         parts << ScoreText::tr("kill: %1").arg(killLabel(own));
-    if (own.fault.place && differs([](const Experiment &one) { return one.target(); }))
+    if (own.fault.losesReply)
+        parts << lostReplyLabel(own.design);
+    if (own.fault.isSet() && differs([](const Experiment &one) { return one.target(); }))
         parts << targetText(own);
     return parts.join(u", ");
 }
@@ -77,6 +79,7 @@ QString targetText(const Experiment &experiment)
             return ScoreText::tr("client %1").arg(target.request);
         return (experiment.sharedRequest ? ScoreText::tr("request %1 in sending order") : ScoreText::tr("request %1"))
             .arg(target.request);
+    case FaultTarget::Kind::FirstOfEachClient: return ScoreText::tr("each client’s first attempt");
     case FaultTarget::Kind::Share: break;
     }
     return (isRelay ? ScoreText::tr("%1 of the relay passes") : ScoreText::tr("%1 of the attempts"))

@@ -52,6 +52,13 @@ Design generateDesign(QRandomGenerator &random)
     return design;
 }
 
+Fault generateLostReply(QRandomGenerator &random)
+{
+    const FaultTarget one = FaultTarget::onlyRequest(random.bounded(1, 4));
+    const FaultTarget share = FaultTarget::share(random.bounded(FaultTarget::million));
+    return Fault::lostReply(pickOne<FaultTarget>(random, {{}, one, share, {FaultTarget::Kind::FirstOfEachClient}}));
+}
+
 Experiment generateAnyExperiment(QRandomGenerator &random)
 {
     Experiment experiment;
@@ -67,9 +74,10 @@ Experiment generateAnyExperiment(QRandomGenerator &random)
     if (experiment.design.steps.contains(Step::CheckAge))
         experiment.design.maxAgeSeconds = pickOne<int>(random, {1, 2, 10});
     experiment.fault.place = pickOne(random, killPointCases(experiment)).experiment.fault.place;
+    if (experiment.fault.losesReply && random.bounded(4) != 0) // Otherwise it joins the crash, as in an older saved run.
+        experiment.fault = generateLostReply(random);
     experiment.cutOutcome = experiment.fault.cutsPower() ? random.bounded(3) : 0;
     if (!experiment.isTraffic() && random.bounded(4) == 0) {
-        experiment.script.dropsFirstReply = random.bounded(2) == 0;
         for (int count = random.bounded(3); count > 0; --count)
             experiment.script.followUps << pickOne<FollowUp>(
                 random, {FollowUp::Retry, FollowUp::RetryWithOtherPayload, FollowUp::DeleteRecords});

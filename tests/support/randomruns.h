@@ -16,6 +16,8 @@ T pickOne(QRandomGenerator &random, const QList<T> &from)
 
 /// Up to eight edits of a built-in design: few edits give nearly correct designs, many give arbitrary ones.
 Design generateDesign(QRandomGenerator &random);
+/// With any kind of target.
+Fault generateLostReply(QRandomGenerator &random);
 /// Draws every field of experimentFields(), a design, a kill point, a cut outcome and a script. Sizes are small, and times are
 /// near the limits of leases and retention.
 Experiment generateAnyExperiment(QRandomGenerator &random);

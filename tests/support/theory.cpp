@@ -10,12 +10,12 @@ const QMap<QString, QList<Expected>> &theory()
         {"before-begin-immediate", {0, 0}, {1, 1}, Once, New}, {"before-look-up", {0, 0}, {1, 1}, Once, New},
         {"before-insert-job", {0, 0}, {1, 1}, Once, New},      {"before-insert-record", {0, 0}, {1, 1}, Once, New},
         {"before-commit", {0, 0}, {1, 1}, Once, New},          {"before-reply", {1, 1}, {1, 1}, Once, Replay},
-        {"after-reply", {1, 1}, {1, 1}, Once, Replay}};
+        {"after-reply", {1, 1}, {1, 1}, Once, New}};
     static const QList<Expected> outside{
         {"before-look-up", {0, 0}, {1, 1}, Once, New},       {"before-begin-immediate", {0, 0}, {1, 1}, Once, New},
         {"before-insert-job", {0, 0}, {1, 1}, Once, New},    {"before-insert-record", {0, 0}, {1, 1}, Once, New},
         {"before-commit", {0, 0}, {1, 1}, Once, New},        {"before-reply", {1, 1}, {1, 1}, Once, Replay},
-        {"after-reply", {1, 1}, {1, 1}, Once, Replay}};
+        {"after-reply", {1, 1}, {1, 1}, Once, New}};
     // When the write lock is taken makes no difference to a kill: nothing is stored before COMMIT.
     QList<Expected> deferred = together;
     deferred[0].killPoint = "before-begin-deferred";
@@ -27,7 +27,7 @@ const QMap<QString, QList<Expected>> &theory()
             gaps << between;
             gaps.last().killPoint = point;
         }
-        return gaps << Expected{"before-reply", {1, 1}, {1, 1}, Once, Replay} << Expected{"after-reply", {1, 1}, {1, 1}, Once, Replay};
+        return gaps << Expected{"before-reply", {1, 1}, {1, 1}, Once, Replay} << Expected{"after-reply", {1, 1}, {1, 1}, Once, New};
     };
     // What is done outside stays done. The retry does it again unless it finds the record, or the service knows the number.
     static const auto reaching = [](const char *begin, const QList<Expected> &last) {
@@ -38,7 +38,7 @@ const QMap<QString, QList<Expected>> &theory()
     };
     static const auto replays = [](int done) {
         return QList<Expected>{{"before-reply", {1, 1}, {1, 1}, Once, Replay, done, 1},
-                               {"after-reply", {1, 1}, {1, 1}, Once, Replay, done, 1}};
+                               {"after-reply", {1, 1}, {1, 1}, Once, New, done, 1}};
     };
     const auto beforeCommit = [](const char *step, const Expected &then) { return reaching(step, QList<Expected>{then} + replays(1)); };
     const auto afterCommit = [](const char *step) {
@@ -61,7 +61,7 @@ const QMap<QString, QList<Expected>> &theory()
     };
     const Expected anew{"", {0, 0}, {1, 1}, Once, New}, alone{"", {0, 0}, {1, 0}, Once, New};
     const auto known = [](Counts kept) {
-        return QList<Expected>{{"before-reply", kept, kept, Once, Replay}, {"after-reply", kept, kept, Once, Replay}};
+        return QList<Expected>{{"before-reply", kept, kept, Once, Replay}, {"after-reply", kept, kept, Once, New}};
     };
     // A queue that is told nothing but "done": nothing tells that the message was handled.
     const Expected delivered{"", {0, 0}, {1, 0}, OnceNoRecord, New};
@@ -73,7 +73,7 @@ const QMap<QString, QList<Expected>> &theory()
         {"queue-done-first", before({"before-begin-immediate", "before-insert-job", "before-reply"}, delivered)
                                  + QList<Expected>{{"before-commit", {0, 0}, {0, 0}, Lost, New}, {"after-commit", {1, 0}, {1, 0}, OnceNoRecord, New}}},
         {"queue-done-last", before({"before-begin-immediate", "before-insert-job", "before-commit"}, delivered)
-                                + QList<Expected>{{"before-reply", {1, 0}, {2, 0}, Duplicate, New}, {"after-reply", {1, 0}, {2, 0}, Duplicate, New}}},
+                                + QList<Expected>{{"before-reply", {1, 0}, {2, 0}, Duplicate, New}, {"after-reply", {1, 0}, {1, 0}, OnceNoRecord, New}}},
         {"queue-inbox", before({"before-begin-immediate", "before-look-up", "before-insert-record", "before-insert-job",
                                 "before-commit"}, anew) + known({1, 1})},
         {"cache-before-commit", before({"before-begin-immediate", "before-look-up-cache", "before-insert-job", "before-keep-in-cache"}, alone)
@@ -86,7 +86,7 @@ const QMap<QString, QList<Expected>> &theory()
           {"before-insert-job-with-key", {0, 0}, {1, 1}, Once, New, 0, 1}, {"before-reserve-record", {0, 0}, {1, 1}, Once, New, 0, 1},
           {"before-commit", {0, 0}, {1, 1}, Once, New, 0, 1}, {"before-charge-with-key", {1, 1}, {1, 1}, Once, New, 0, 1},
           {"before-finish-record", {1, 1}, {1, 1}, Once, New, 1, 1}, {"before-reply", {1, 1}, {1, 1}, Once, Replay, 1, 1},
-          {"after-reply", {1, 1}, {1, 1}, Once, Replay, 1, 1}}},
+          {"after-reply", {1, 1}, {1, 1}, Once, New, 1, 1}}},
         // Set once more, it is the same.
         {"set-value", {{"before-set-value", {0, 0}, {1, 0}, Once, New}, {"before-reply", {1, 0}, {1, 0}, Once, New},
                        {"after-reply", {1, 0}, {1, 0}, Once, New}}},
@@ -116,26 +116,26 @@ const QMap<QString, QList<Expected>> &theory()
         {"effect-only",
          {{"before-insert-job", {0, 0}, {1, 0}, OnceNoRecord, New},
           {"before-reply", {1, 0}, {2, 0}, Duplicate, New},
-          {"after-reply", {1, 0}, {2, 0}, Duplicate, New}}},
+          {"after-reply", {1, 0}, {1, 0}, OnceNoRecord, New}}},
         {"effect-first",
          {{"before-look-up", {0, 0}, {1, 1}, Once, New},
           {"before-insert-job", {0, 0}, {1, 1}, Once, New},
           {"before-insert-record", {1, 0}, {2, 1}, Duplicate, New},
           {"before-reply", {1, 1}, {1, 1}, Once, Replay},
-          {"after-reply", {1, 1}, {1, 1}, Once, Replay}}},
+          {"after-reply", {1, 1}, {1, 1}, Once, New}}},
         // The case key-first-then-crash: a record without its job, whose retry is answered REPLAY for ever.
         {"record-first",
          {{"before-look-up", {0, 0}, {1, 1}, Once, New},
           {"before-insert-record", {0, 0}, {1, 1}, Once, New},
           {"before-insert-job", {0, 1}, {0, 1}, Lost, Replay},
           {"before-reply", {1, 1}, {1, 1}, Once, Replay},
-          {"after-reply", {1, 1}, {1, 1}, Once, Replay}}},
+          {"after-reply", {1, 1}, {1, 1}, Once, New}}},
         {"memory-only",
          {{"before-look-up-memory", {0, 0}, {1, 0}, OnceNoRecord, New},
           {"before-insert-job", {0, 0}, {1, 0}, OnceNoRecord, New},
           {"before-remember", {1, 0}, {2, 0}, Duplicate, New},
           {"before-reply", {1, 0}, {2, 0}, Duplicate, New},
-          {"after-reply", {1, 0}, {2, 0}, Duplicate, New}}},
+          {"after-reply", {1, 0}, {1, 0}, OnceNoRecord, New}}},
     };
     return all;
 }

@@ -41,6 +41,21 @@ struct Drawn
     QString caption;
 };
 
+QString faultCaption(const Recording &run)
+{
+    const Experiment &experiment = run.experiment;
+    if (experiment.fault.losesReply) // The settings line names it.
+        return {};
+    if (experiment.fault.cutsPower())
+        return FigureText::tr("The worst outcome of a simulated power cut, with journal %1 and synchronous %2.")
+            .arg(journalWord(experiment.file.journal), synchronousWord(experiment.file.synchronous));
+    if (experiment.fault.place.relayStep())
+        return FigureText::tr("The relay process was killed with %1 while the machine kept running. A new relay then took over.").arg(killWord());
+    if (endOf(run).totals().retries == 0)
+        return FigureText::tr("The worker process was killed with %1 while the machine kept running.").arg(killWord());
+    return FigureText::tr("The worker process was killed with %1 while the machine kept running. The client then retried.").arg(killWord());
+}
+
 /// Runs the cases; the run of one of them is drawn in full: shown, unless nobody has chosen it and another goes wrong.
 Result<Drawn> runCases(const QList<Case> &cases, int shown, bool isChosen)
 {
@@ -72,12 +87,7 @@ Result<Drawn> runCases(const QList<Case> &cases, int shown, bool isChosen)
         }
     }
     drawn.content.run = recordings[shown];
-    drawn.caption = recordings[shown].experiment.fault.cutsPower()
-        ? FigureText::tr("The worst outcome of a simulated power cut, with journal %1 and synchronous %2.")
-              .arg(journalWord(cases[shown].experiment.file.journal), synchronousWord(cases[shown].experiment.file.synchronous))
-        : recordings[shown].experiment.fault.place.relayStep()
-        ? FigureText::tr("The relay process was killed with %1 while the machine kept running. A new relay then took over.").arg(killWord())
-        : FigureText::tr("The worker process was killed with %1 while the machine kept running. The client then retried.").arg(killWord());
+    drawn.caption = faultCaption(recordings[shown]);
     return drawn;
 }
 
@@ -104,6 +114,16 @@ Result<Drawn> runCheck(const Experiment &given, const QString &killPoint)
     auto drawn = runCases(cases, int(shown - cases.begin()), !killPoint.isEmpty());
     if (drawn)
         drawn->content.title = figureTitle(design);
+    return drawn;
+}
+
+Result<Drawn> runLostReply(const Experiment &experiment)
+{
+    auto drawn = runCases({lostReplyCase(experiment)}, 0, true);
+    if (!drawn)
+        return drawn;
+    drawn->content.cases.clear();
+    drawn->content.title = figureTitle(experiment.design);
     return drawn;
 }
 
@@ -236,7 +256,7 @@ Result<Drawn> runSubcommand(const Invocation &call, const Experiment &experiment
     if (what == u"kill-points")
         return runKillPoints();
     if (what == u"check")
-        return runCheck(experiment, call.value(u"kill"));
+        return experiment.fault.losesReply ? runLostReply(experiment) : runCheck(experiment, call.value(u"kill"));
     if (what == u"compare") {
         const auto other = readDesignArgument(call.value(u"other-design"));
         return other ? runComparison({design, *other}) : badArgument(other.error().text());

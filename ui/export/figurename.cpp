@@ -50,6 +50,8 @@ QStringList experimentTerms(const Experiment &experiment)
     const bool cutsPower = experiment.fault.place && experiment.fault.cutsPower();
     if (experiment.fault.place)
         terms << (cutsPower ? u"power cut "_s : u"kill "_s) + killPointTerm(experiment);
+    if (experiment.fault.losesReply)
+        terms << u"lost reply"_s;
     if (cutsPower || experiment.cutAfterRequests > 0)
         terms << levelTerm(experiment.file);
     if (experiment.clients > 1)

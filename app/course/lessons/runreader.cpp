@@ -128,7 +128,6 @@ void readSchedule(JsonFields &fields, LessonRun &run)
     else
         run.experiment.schedule = *schedule;
     run.experiment.messages = takesMessages(run.experiment.schedule);
-    run.experiment.askAgain = false;
 }
 
 } // namespace

@@ -22,7 +22,6 @@ Puzzle Puzzle::of(const Lesson &lesson, const Question &question)
 {
     Experiment given = givenFor(lesson, question);
     given.messages = question.task.means.contains(FaultKind::Messages);
-    given.askAgain = false;
     given.schedule.clear();
     return {given, question.wanted, question.task};
 }

@@ -35,7 +35,7 @@ QStringList messageFaultLines(const Recording &run)
     };
     const auto countKind = [&](EventKind kind) { return std::ranges::count(run.events, kind, &Event::kind); };
     const auto isLostReply = [&](const Event &event) {
-        return event.kind == EventKind::Replied && event.lost && (!experiment.script.dropsFirstReply || event.tryNo > 1);
+        return event.kind == EventKind::Replied && event.lost && (!experiment.fault.losesReply || event.instead);
     };
     if (!experiment.isTraffic())
         add(experiment.design.isQueue() ? InterventionText::tr("Lost acks: %1") : InterventionText::tr("Lost replies: %1"),

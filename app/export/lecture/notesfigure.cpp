@@ -28,8 +28,9 @@ QString stepsDescription(const Experiment &experiment)
     const QString text = NotesFigureText::tr("The steps in order: %1.").arg(steps.join(u", "_s));
     if (experiment.fault.place.isAnywhere())
         return text + u' ' + NotesFigureText::tr("A crash can happen at any kill point.");
-    return experiment.fault.place ? text + u' ' + NotesFigureText::tr("The crash is marked %1.").arg(killLabel(experiment))
-                                  : text;
+    if (experiment.fault.place)
+        return text + u' ' + NotesFigureText::tr("The crash is marked %1.").arg(killLabel(experiment));
+    return experiment.fault.losesReply ? text + u' ' + NotesFigureText::tr("The reply is marked as lost.") : text;
 }
 
 QString timelineDescription(const SavedRun &run)

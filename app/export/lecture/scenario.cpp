@@ -58,8 +58,6 @@ Scenario::Scenario(const QJsonObject &json) : m_json(json), m_experiment(experim
     for (const auto &name : json[u"script"].toArray()) {
         if (const auto followUp = enumNames<FollowUp>.from(name.toString()))
             m_experiment.script.followUps << *followUp;
-        m_experiment.script.dropsFirstReply |= name.toString() == u"drop-first-reply";
-        m_experiment.askAgain &= name.toString() != u"deliver-last-reply";
     }
 }
 

@@ -49,7 +49,7 @@ QString clientsSetting(const Experiment &e)
 QString failureSetting(const Experiment &e)
 {
     if (!e.fault.place)
-        return SettingsText::tr("no crash");
+        return e.fault.losesReply ? lostReplyLabel(e.design) : SettingsText::tr("no crash");
     return (e.fault.cutsPower() ? SettingsText::tr("simulated power cut %1") : SettingsText::tr("process killed %1"))
         .arg(killLabel(e));
 }
@@ -93,6 +93,12 @@ bool cutsPowerLater(const Experiment &e)
     return e.isTraffic() && e.cutAfterRequests > 0;
 }
 
+/// A saved run or a fix can have a lost reply besides its crash.
+bool addsLostReply(const Experiment &e)
+{
+    return e.fault.losesReply && e.fault.place;
+}
+
 bool losesPower(const Recording &run)
 {
     return std::ranges::any_of(run.events, [](const Event &event) { return event.kind == EventKind::Killed && event.powerCut; });
@@ -112,7 +118,7 @@ QList<NamedSetting> settingsWithControls(const Experiment &e, bool hasLostPower 
                                 (e.clients > 1 && e.design.steps.contains(Step::BeginDeferred));
     return {{SettingsText::tr("Design"), e.design.title()},
             {SettingsText::tr("Clients"), clientsSetting(e), e.clients > 1 || e.isTraffic()},
-            {SettingsText::tr("Failure"), failureSetting(e), bool(e.fault.place)},
+            {SettingsText::tr("Failure"), failureSetting(e), e.fault.isSet()},
             {u"journal"_s, journalWord(e.file.journal), isAboutDurability || isAboutJournal},
             {u"synchronous"_s, synchronousWord(e.file.synchronous), isAboutDurability}};
 }
@@ -133,7 +139,7 @@ QList<NamedSetting> otherSettings(const Experiment &e)
         {SettingsText::tr("Requests"), number(e.plannedRequests()), !e.isTraffic() && e.requestsEach > 1},
         {SettingsText::tr("Request limit"), number(e.trafficRequests),
          e.isTraffic() && e.trafficRequests != usual.trafficRequests},
-        {SettingsText::tr("Target"), targetText(e), e.fault.place && e.plannedRequests() > 1},
+        {SettingsText::tr("Target"), targetText(e), e.fault.isSet() && e.plannedRequests() > 1},
         {SettingsText::tr("Replies before the simulated power cut"), number(e.cutAfterRequests), cutsPowerLater(e)},
         {SettingsText::tr("Primary key on requests"), yesNo(e.design.recordKey), !e.design.recordKey || e.sharedRequest},
         {SettingsText::tr("Records are kept for"), period(e.keepSeconds, SettingsText::tr("no limit")), bool(e.keepSeconds)},
@@ -148,8 +154,8 @@ QList<NamedSetting> otherSettings(const Experiment &e)
         {SettingsText::tr("Lock timeout"), durationText(e.file.lockWaitMs), e.file.lockWaitMs != usual.file.lockWaitMs},
         {SettingsText::tr("WAL checkpoint after each commit"), yesNo(e.file.checkpointsEachCommit), e.file.checkpointsEachCommit},
         {SettingsText::tr("Jitter"), u"%1%"_s.arg(e.policy.jitter), e.policy.jitter > 0},
-        {SettingsText::tr("First reply"), e.script.dropsFirstReply ? SettingsText::tr("lost") : SettingsText::tr("not dropped"),
-         e.script.dropsFirstReply},
+        {SettingsText::tr("First reply"), addsLostReply(e) ? SettingsText::tr("lost") : SettingsText::tr("not dropped"),
+         addsLostReply(e)},
         {SettingsText::tr("Afterwards"), followUpsSetting(e.script), !e.script.followUps.isEmpty()},
         {SettingsText::tr("The email service deduplicates"), yesNo(e.receiverRecognises), e.design.sendsMail()},
         {SettingsText::tr("The payment service deduplicates by key"), yesNo(usesKey), usesKey},
@@ -249,7 +255,9 @@ std::array<QString, 2> pairTitles(const Moment &first, const Moment &second)
     const auto titleOf = [](const Moment &run, Experiment other) {
         const Experiment &own = run.experiment();
         other.design = own.design; // The label names these.
-        other.fault = {own.fault.kind, own.fault.place, other.fault.target};
+        const FaultTarget target = other.fault.target;
+        other.fault = own.fault;
+        other.fault.target = target;
         other.emptyFirst = own.emptyFirst; // A run on a temporary file has nothing to empty.
         return (QStringList{labelOf(run)} + differingSettings(own, other)).join(u" · ");
     };
@@ -270,8 +278,10 @@ QStringList otherFaults(const Experiment &experiment)
         faults << SettingsText::tr("first attempt delayed by %1").arg(durationText(experiment.firstTryDelayMs));
     if (experiment.file.lockWaitMs == 0)
         faults << SettingsText::tr("no waiting for locks");
-    if (experiment.script.dropsFirstReply)
+    if (addsLostReply(experiment))
         faults << SettingsText::tr("first reply lost");
+    if (experiment.fault.killLosesReply)
+        faults << SettingsText::tr("a kill after the last step loses the reply");
     if (experiment.policy.retryAs != RetryAs::Same)
         faults << SettingsText::tr("retries %1").arg(retrySetting(experiment.policy.retryAs));
     if (experiment.designOfTry(2) != experiment.design)

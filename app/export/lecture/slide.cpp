@@ -235,7 +235,7 @@ Slide printedSlideOf(const SavedRun &run)
 QStringList slideSettings(const Experiment &experiment)
 {
     QStringList lines = decidingSettings(experiment);
-    if (experiment.fault.place && experiment.policy.tries > 1)
+    if (experiment.fault.isSet() && experiment.policy.tries > 1)
         lines << (experiment.design.isQueue() ? SlideText::tr("Redelivery: only if there is no ack")
                                               : SlideText::tr("Automatic retry: only if no result arrives"));
     return lines;

@@ -34,6 +34,8 @@ bool cutsPowerAtKillPoint(const Experiment &experiment)
 QString crashText(const TrafficSummary &run)
 {
     const Experiment &experiment = run.experiment;
+    if (!experiment.fault.place && experiment.fault.losesReply)
+        return QStringLiteral("%1: %2").arg(lostReplyLabel(experiment.design), targetText(experiment));
     if (!experiment.fault.place)
         return run.score.kills > 0 ? TrafficCaptionText::tr("kills by hand") : QString();
     const QString text = !experiment.fault.cutsPower() ? TrafficCaptionText::tr("kill %1, %2")
@@ -134,6 +136,8 @@ QList<TrafficCaption> trafficCaptions(const QList<TrafficSummary> &runs)
         QStringList totals{TrafficCaptionText::tr("requests: %L1").arg(own.cells.size())};
         if (own.score.kills + other.score.kills > 0)
             totals << TrafficCaptionText::tr("kills: %L1").arg(own.score.kills);
+        if (own.score.lostReplies + other.score.lostReplies > 0)
+            totals << TrafficCaptionText::tr("lost replies: %L1").arg(own.score.lostReplies);
         if (isAboutRetryTiming(runs))
             totals << TrafficCaptionText::tr("retries: %L1").arg(own.score.retries);
         if (own.score.hasLostPower || own.experiment.file != other.experiment.file)

@@ -78,7 +78,6 @@ void fields(Archive &archive, CommitCut &cut)
 template<typename Archive>
 void fields(Archive &archive, Script &script)
 {
-    archive(u"dropsFirstReply", script.dropsFirstReply);
     archive(u"followUps", script.followUps);
 }
 
@@ -111,6 +110,8 @@ void faultFields(Archive &archive, Fault &fault)
     bool isAnywhere = fault.place.isAnywhere();
     archive(u"killsAnywhere", isAnywhere);
     fault.place = isAnywhere ? FaultPlace::anywhere() : FaultPlace::insideStep(step, fileOp).withRelayStep(relayStep);
+    archive(u"losesReply", fault.losesReply);
+    archive(u"killLosesReply", fault.killLosesReply);
     tableFields(archive, fault.target);
 }
 
@@ -135,7 +136,6 @@ void fields(Archive &archive, Experiment &e)
     e.madeFor.clear();
     for (const JobOfRequest &one : std::as_const(madeFor))
         e.madeFor.insert(one.job, one.request);
-    archive(u"askAgain", e.askAgain, true);
     archive(u"labSeconds", e.labSeconds);
     archive(u"schedule", e.schedule);
     archive(u"script", e.script);

@@ -141,6 +141,8 @@ QString killedText(const Moment &moment)
         return (kill && kill->powerCut ? RunFileText::tr("%1: traffic with a simulated power cut")
                                        : RunFileText::tr("%1: traffic"))
             .arg(ran.design.title());
+    if (!kill && moment.firstLostReply())
+        return RunFileText::tr("%1: %2").arg(ran.design.title(), lostReplyLabel(ran.design));
     if (!kill || kill->step < 0)
         return ran.design.title();
     return (kill->powerCut ? RunFileText::tr("%1: simulated power cut %2") : RunFileText::tr("%1: killed %2"))
@@ -166,8 +168,8 @@ QString labelOf(const Moment &moment)
     QString end = verdictLabel(judgementOf(moment));
     if (moment.deletedRecords() > 0) // Otherwise the kill would seem to be the cause.
         end = RunFileText::tr("records deleted, %1").arg(end);
-    return moment.kill() ? RunFileText::tr("%1, %2").arg(killedText(moment), end)
-                         : RunFileText::tr("%1: %2").arg(killedText(moment), end);
+    const bool namesFault = moment.kill() || moment.firstLostReply();
+    return (namesFault ? RunFileText::tr("%1, %2") : RunFileText::tr("%1: %2")).arg(killedText(moment), end);
 }
 
 QByteArray writeRuns(const QList<SavedRun> &runs)

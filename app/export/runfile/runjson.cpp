@@ -37,6 +37,7 @@ void fields(Archive &archive, TrafficSummary &run)
     archive(u"firstAttemptsMs", run.times.first);
     archive(u"retriesMs", run.times.retries);
     archive(u"kills", run.score.kills);
+    archive(u"lostReplies", run.score.lostReplies);
     archive(u"retries", run.score.retries);
     archive(u"gaveUp", run.score.gaveUp);
     archive(u"deletedRecords", run.score.deletedRecords);

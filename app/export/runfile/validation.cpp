@@ -132,11 +132,11 @@ bool isValid(const TrafficSummary &baseline)
     const TrafficScore &score = baseline.score;
     const auto isTime = [](qint64 ms) { return isWithin(ms, 0, kLargestMs); };
     const auto isCount = [](qint64 count) { return isWithin(count, 0, kLargestCount); };
+    const QList<qint64> counts{score.kills, score.lostReplies, score.retries, score.gaveUp, score.deletedRecords, score.fsyncs};
     return isValid(baseline.experiment) && baseline.experiment.isTraffic() &&
            baseline.cells.size() <= limits::trafficRequests.high &&
            std::ranges::all_of(baseline.times.first + baseline.times.retries, isTime) &&
-           std::ranges::all_of(QList<qint64>{score.kills, score.retries, score.gaveUp, score.deletedRecords, score.fsyncs},
-                               isCount);
+           std::ranges::all_of(counts, isCount);
 }
 
 bool EventChecker::accept(const Event &event)

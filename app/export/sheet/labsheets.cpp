@@ -69,11 +69,24 @@ QVariantList fileCells(const Origin &origin, bool isCommitted)
     return QVariantList{isCommitted, isCommitted ? CommandLineText::tr("yes") : CommandLineText::tr("no")} + originCells(origin);
 }
 
-bool losesReply(const Case &one)
+QString faultId(const Fault &fault)
 {
-    const Experiment &experiment = one.experiment;
-    return experiment.fault.place.step() == experiment.design.killPointCount() - 1 && experiment.askAgain && experiment.policy.tries > 1 &&
-           !experiment.design.worksAfterReply() && !experiment.fault.cutsPower();
+    if (fault.losesReply)
+        return QStringLiteral("lost-reply");
+    return fault.cutsPower() ? QStringLiteral("simulated-power-cut") : killWord();
+}
+
+/// %1 stands for the journal mode, %2 for the level and %3 for SQLite's version.
+QString faultNote(const Fault &fault)
+{
+    if (fault.losesReply)
+        return CommandLineText::tr("(jobs, records); journal %1, synchronous %2, SQLite %3. Nothing crashed.");
+    if (fault.cutsPower())
+        return CommandLineText::tr("(jobs, records); journal %1, synchronous %2, SQLite %3. The power cut is simulated with a "
+                                   "disk model. These are possible outcomes, not probabilities. A client that got its reply "
+                                   "before the cut does not retry.");
+    return CommandLineText::tr("(jobs, records); journal %1, synchronous %2, SQLite %3. Only the worker process was "
+                               "killed, not the machine, so the outcome is the same at every synchronous level.");
 }
 
 } // namespace
@@ -160,14 +173,15 @@ Sheet casesSheet(const QString &name, const QList<Case> &cases, const QHash<int,
     };
     const bool mails = any(&Outcome::Outside::mails);
     const bool charges = any(&Outcome::Outside::charges);
-    const bool cutsPower = !cases.isEmpty() && cases.constFirst().experiment.fault.cutsPower();
+    const Fault fault = cases.isEmpty() ? Fault() : cases.constFirst().experiment.fault;
+    const QString afterCrash = fault.cutsPower() ? CommandLineText::tr("after the restart") : CommandLineText::tr("just after the kill");
     Sheet sheet;
     sheet.name = name;
     sheet.columns = {
         {QStringLiteral("case"), CommandLineText::tr("case"), For::Machines},
         {QStringLiteral("design"), CommandLineText::tr("design"), For::Machines},
         {QStringLiteral("label"), CommandLineText::tr("case"), For::People},
-        {QStringLiteral("after_kill"), cutsPower ? CommandLineText::tr("after the restart") : CommandLineText::tr("just after the kill"), For::People},
+        {QStringLiteral("after_kill"), afterCrash, For::People},
         {QStringLiteral("jobs_after_kill"), {}, For::Machines},
         {QStringLiteral("records_after_kill"), {}, For::Machines},
         {QStringLiteral("verdict_after_kill"), {}, For::Machines},
@@ -195,7 +209,7 @@ Sheet casesSheet(const QString &name, const QList<Case> &cases, const QHash<int,
     sheet.facts = {{QStringLiteral("journal"), journalWord(file.journal)},
                    {QStringLiteral("synchronous"), synchronousWord(file.synchronous)},
                    {QStringLiteral("sqlite"), sqliteVersion()},
-                   {QStringLiteral("fault"), cutsPower ? QStringLiteral("simulated-power-cut") : killWord()}};
+                   {QStringLiteral("fault"), faultId(fault)}};
     // CSV has no facts, and its other column names suggest a kill.
     for (const QString &key : {QStringLiteral("fault"), QStringLiteral("journal"), QStringLiteral("synchronous")}) {
         sheet.columns.append({key, {}, For::Machines});
@@ -205,12 +219,7 @@ Sheet casesSheet(const QString &name, const QList<Case> &cases, const QHash<int,
     sheet.columns.append({QStringLiteral("harms"), {}, For::Machines});
     for (int i = 0; i < cases.size(); ++i)
         sheet.rows[i] << harmsCell(outcomes.value(i).judgement());
-    sheet.notes << (cutsPower ? CommandLineText::tr("(jobs, records); journal %1, synchronous %2, SQLite %3. The power cut is simulated with a "
-                                                    "disk model. These are possible outcomes, not probabilities. A client that got its reply "
-                                                    "before the cut does not retry.")
-                              : CommandLineText::tr("(jobs, records); journal %1, synchronous %2, SQLite %3. Only the worker process was "
-                                                    "killed, not the machine, so the outcome is the same at every synchronous level."))
-                       .arg(journalWord(file.journal), synchronousWord(file.synchronous), sqliteVersion());
+    sheet.notes << faultNote(fault).arg(journalWord(file.journal), synchronousWord(file.synchronous), sqliteVersion());
     if ((mails || charges) && cases.constFirst().experiment.service == ServiceFate::Down) {
         sheet.facts.insert(QStringLiteral("service"), QStringLiteral("down"));
         sheet.notes << CommandLineText::tr("The external service was down in every run, so delivery was not tested.");
@@ -225,8 +234,6 @@ Sheet casesSheet(const QString &name, const QList<Case> &cases, const QHash<int,
     }
     if (!unreached.isEmpty())
         sheet.notes << CommandLineText::tr("These kill points were not reached, so nothing was killed: %1.").arg(unreached.join(QStringLiteral(", ")));
-    if (std::any_of(cases.begin(), cases.end(), losesReply))
-        sheet.notes << CommandLineText::tr("A kill after the last step also loses the reply, so the client retries.");
     for (int i = 0; i < cases.size(); ++i) {
         const Experiment &experiment = cases[i].experiment;
         if (!experiment.receiverRecognises || experiment.design.hasOutbox() || outcomes.value(i).outside.mails.value_or(0) < 2)

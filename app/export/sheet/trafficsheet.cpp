@@ -32,6 +32,9 @@ Sheet scoreboardSheet(const QList<TrafficSummary> &rows)
     const bool hasPending = std::ranges::any_of(rows, [](const TrafficSummary &row) { return row.score.pending > 0; });
     sheet.columns << Sheet::Column{u"pending"_s, TrafficSheetText::tr("pending"),
                                    hasPending ? Sheet::For::All : Sheet::For::Machines};
+    const bool losesReplies = std::ranges::any_of(rows, [](const TrafficSummary &row) { return row.score.lostReplies > 0; });
+    sheet.columns << Sheet::Column{u"lost_replies"_s, TrafficSheetText::tr("lost replies"),
+                                   losesReplies ? Sheet::For::All : Sheet::For::Machines};
     for (const TrafficSummary &row : rows) {
         const Experiment &run = row.experiment;
         const QString design = run.design.id.isEmpty() ? run.design.title() : run.design.id;
@@ -43,9 +46,9 @@ Sheet scoreboardSheet(const QList<TrafficSummary> &rows)
                            run.policy.seed};
         for (const ScoreColumn &column : scoreColumns(row.score))
             cells << column.value;
-        sheet.rows << (cells << row.score.hasLostPower << row.score.gaveUp << row.score.pending);
+        sheet.rows << (cells << row.score.hasLostPower << row.score.gaveUp << row.score.pending << row.score.lostReplies);
     }
-    if (std::ranges::any_of(rows, [](const TrafficSummary &row) { return row.score.kills > 0; }))
+    if (losesReplies || std::ranges::any_of(rows, [](const TrafficSummary &row) { return row.score.kills > 0; }))
         sheet.notes << countsCaveat();
     return sheet;
 }

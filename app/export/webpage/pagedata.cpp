@@ -303,6 +303,7 @@ std::optional<Headline> summaryOf(const QList<SavedRun> &runs)
 {
     const auto alive = [](Experiment experiment) {
         experiment.fault.place = {};
+        experiment.fault.killLosesReply = false;
         return experiment;
     };
     const Experiment base = alive(runs.constFirst().recording.experiment);
@@ -319,7 +320,7 @@ std::optional<Headline> summaryOf(const QList<SavedRun> &runs)
     if (!results.isWhole())
         return std::nullopt;
     // The file has no run without a kill, which would show whether another fault does the same harm.
-    if (!results.fatal().isEmpty() && (!otherFaults(base).isEmpty() || isAlwaysIncomplete(base.design))) {
+    if (!results.fatal().isEmpty() && (base.fault.losesReply || !otherFaults(base).isEmpty() || isAlwaysIncomplete(base.design))) {
         return Headline{Headline::Kind::KillPointResults,
                         WebPageText::tr("Harm in %1 of %2 runs.").arg(results.fatal().size()).arg(results.cases.size()),
                         raceCaveat(base), results.outcomes[results.fatal().constFirst()].judgement()};

@@ -45,18 +45,18 @@ void setClientsWithDefaults(Experiment &experiment, int count, ClientMode mode)
         if (experiment.policy.*field == before.*field)
             experiment.policy.*field = defaultPolicy(experiment).*field;
     }
-    if (!wasTraffic)
+    if (!wasTraffic && !experiment.fault.losesReply)
         experiment.fault.place = FaultPlace::anywhere();
     experiment.fault.target = defaultTarget(experiment);
 }
 
 FaultTarget defaultTarget(const Experiment &experiment)
 {
-    constexpr int killPercent = 30, requestsUntilCut = 20;
+    constexpr int targetedPercent = 30, requestsUntilCut = 20;
     const bool cutsPower = experiment.fault.cutsPower();
     if (experiment.isTraffic())
         return cutsPower ? FaultTarget::onlyRequest(requestsUntilCut)
-                         : FaultTarget::share(FaultTarget::million / 100 * killPercent);
+                         : FaultTarget::share(FaultTarget::million / 100 * targetedPercent);
     // The later copies of a shared request may skip the work, and with it the kill point.
     const int last = experiment.sharedRequest ? 1 : experiment.plannedRequests();
     return cutsPower && last > 1 ? FaultTarget::onlyRequest(last) : FaultTarget();
@@ -69,7 +69,7 @@ void resetMoreSettings(Experiment &experiment)
         return std::tie(e.design, e.fault, e.clients, e.workers, e.sharedRequest, e.workload, e.file.synchronous);
     };
     const auto withoutControls = [](Experiment &e) {
-        return std::tie(e.script, e.schedule, e.messages, e.askAgain, e.labSeconds, e.file.checkpointsEachCommit);
+        return std::tie(e.script, e.schedule, e.messages, e.labSeconds, e.file.checkpointsEachCommit);
     };
     inRow(reset) = inRow(experiment);
     withoutControls(reset) = withoutControls(experiment);

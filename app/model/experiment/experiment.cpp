@@ -115,6 +115,7 @@ bool Experiment::isTargeted(int serial, int tryNo) const
     switch (own.kind) {
     case FaultTarget::Kind::FirstAttempts: return tryNo == 1 && (sendsOrders() || serial < clients); // Of copies, the first.
     case FaultTarget::Kind::OneRequest: return tryNo == 1 && serial + 1 == own.request;
+    case FaultTarget::Kind::FirstOfEachClient: return tryNo == 1 && serial < clients;
     case FaultTarget::Kind::Share: break;
     }
     const quint32 place[] = {quint32(policy.seed), quint32(serial), quint32(tryNo)};
@@ -125,6 +126,13 @@ bool Experiment::isTargeted(int serial, int tryNo) const
 bool Experiment::isRelayTargeted(int round) const
 {
     return isTargeted(round, fault.place.isAnywhere() && target().kind == FaultTarget::Kind::Share ? kRelayAttempt : 1);
+}
+
+bool Experiment::losesReplyTo(int serial, int tryNo) const
+{
+    if (!fault.losesReply)
+        return false;
+    return fault.place ? tryNo == 1 && serial < clients : isTargeted(serial, tryNo);
 }
 
 Experiment withoutTraffic(Experiment experiment)
@@ -146,7 +154,6 @@ void Experiment::forgetSchedule()
 {
     schedule.clear();
     messages = false;
-    askAgain = true;
 }
 
 std::optional<Experiment> killedAt(Experiment experiment, QStringView killPoint)
@@ -168,6 +175,8 @@ QString Case::label() const
 {
     if (id == u"effect-only")
         return ExperimentText::tr("effect only, then one COMMIT");
+    if (experiment.fault.losesReply && !experiment.retryAfterSeconds)
+        return lostReplyLabel(experiment.design);
     const bool isOfKillPoint = op || killPointFromId(experiment.design, id) || relayKillPointFromId(experiment.design, id);
     if (experiment.retryAfterSeconds && !isOfKillPoint)
         return ExperimentText::tr("retried after %1").arg(durationText(*experiment.retryAfterSeconds * 1000));
@@ -197,10 +206,23 @@ QString killLabel(const Experiment &experiment)
         .arg(*place.fileOp() + 1);
 }
 
+QString lostReplyLabel(const Design &design)
+{
+    return design.isQueue() ? ExperimentText::tr("lost ack") : ExperimentText::tr("lost reply");
+}
+
 static Experiment asCase(Experiment experiment)
 {
     experiment.script = {};
+    experiment.fault = experiment.fault.crashAt(experiment.fault.place);
     return withoutTraffic(experiment);
+}
+
+Case lostReplyCase(const Experiment &base)
+{
+    Case one{QStringLiteral("lost-reply"), asCase(base)};
+    one.experiment.fault = Fault::lostReply(one.experiment.fault.target);
+    return one;
 }
 
 QList<Case> fileOpCases(const Experiment &base, int step, const QList<FileOp> &ops)

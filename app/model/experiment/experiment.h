@@ -84,10 +84,9 @@ enum class FollowUp {
     RetryAlone,
 };
 
-/// The actions of a scenario besides its kill. They belong to one run, so searches leave them out.
+/// The actions of a scenario besides its fault. They belong to one run, so searches leave them out.
 struct Script
 {
-    bool dropsFirstReply = false; ///< The network loses the reply to each client's very first attempt.
     QList<FollowUp> followUps = {};
     bool operator==(const Script &) const = default;
 };
@@ -124,7 +123,6 @@ struct Experiment
     bool emptyFirst = true;   ///< Empty the tables before the first request.
     /// What is known of jobs in the file at the start that no record names: the request that each id was made for.
     QHash<qint64, Request> madeFor;
-    bool askAgain = true;     ///< A server that dies after its reply takes it along, if its client has a try left; else it arrives.
     qint64 labSeconds = 0;    ///< The lab clock at the start.
     Schedule schedule;        ///< Who goes when, as far as it says; then the one who has waited longest.
     Script script;
@@ -148,6 +146,9 @@ struct Experiment
     bool isTargeted(int serial, int tryNo) const;
     /// The same for a round of the relay, from 0.
     bool isRelayTargeted(int round) const;
+    /// Whether the network drops the reply to this attempt. An older saved run can also have a crash. The target then belongs
+    /// to the crash, and each client loses its first reply.
+    bool losesReplyTo(int serial, int tryNo) const;
     /// The simulated duration of a step. In traffic it shrinks with more clients, so that their number alone causes no timeout.
     int stepMicroseconds() const { return isTraffic() ? 20'000 / clients : 0; }
     /// Runs by itself again, as before a schedule was set.
@@ -179,6 +180,10 @@ QList<Case> killPointCases(const Experiment &base);
 QList<Case> fileOpCases(const Experiment &base, int step, const QList<FileOp> &ops);
 /// "before COMMIT", or "inside COMMIT, before file operation 3"; empty without a kill point.
 QString killLabel(const Experiment &experiment);
+/// "lost reply", or "lost ack" for a queue.
+QString lostReplyLabel(const Design &design);
+/// The one case without a crash, in which the targeted attempts lose their replies.
+Case lostReplyCase(const Experiment &base);
 /// The chapter's three ways to die: before-commit, after-commit, effect-only. Only base's settings are used.
 QList<Case> chapterCases(const Experiment &base);
 

@@ -31,6 +31,7 @@ constexpr ExperimentField kExperimentFields[] = {
     {&FileSettings::synchronous, u"synchronous", u"synchronous", u"synchronous", kKept},
     {&FileSettings::lockWaitMs, u"lockWaitMs", u"lock-wait", nullptr, kKept, limits::lockWaitMs},
     {&Fault::kind, u"cutsPower", u"power-cut"},
+    {&Fault::losesReply, u"losesReply", u"lost-reply"},
     {&Experiment::emptyFirst, u"emptyFirst"},
     {&Experiment::service, u"service", u"service", u"service", kKept},
     {&Experiment::receiverRecognises, u"receiverRecognises", u"receiver-recognises", u"receiverRecognises", kKept},

@@ -44,6 +44,7 @@ inline constexpr auto enumNames<FaultTarget::Kind> = nameTable<FaultTarget::Kind
     {FaultTarget::Kind::FirstAttempts, u"first-attempts"},
     {FaultTarget::Kind::OneRequest, u"one-request"},
     {FaultTarget::Kind::Share, u"share"},
+    {FaultTarget::Kind::FirstOfEachClient, u"first-of-each-client"},
 });
 template<>
 inline constexpr auto enumNames<FollowUp> = nameTable<FollowUp>({
@@ -92,7 +93,7 @@ struct ExperimentField
     using Period = std::optional<qint64>;
     using Member = std::variant<bool Experiment::*, int Experiment::*, Period Experiment::*, ServiceFate Experiment::*,
                                 QString Request::*, int ClientPolicy::*, RetryAs ClientPolicy::*, int FileSettings::*,
-                                Journal FileSettings::*, Synchronous FileSettings::*, Fault::Kind Fault::*,
+                                Journal FileSettings::*, Synchronous FileSettings::*, Fault::Kind Fault::*, bool Fault::*,
                                 ClientWorkload Experiment::*, FaultTarget::Kind FaultTarget::*, int FaultTarget::*>;
 
     Member member;
@@ -108,7 +109,7 @@ struct ExperimentField
     auto visit(AnyExperiment &experiment, const Function &function) const
     {
         const auto call = [&]<typename T, typename Owner>(T Owner::*pointer) {
-            if constexpr (std::is_same_v<Owner, Fault>)
+            if constexpr (std::is_same_v<T, Fault::Kind>)
                 return visitAsFlag(experiment.fault, function);
             else
                 return function(partOf<Owner>(experiment).*pointer);
@@ -118,7 +119,8 @@ struct ExperimentField
 
     bool isFlag() const
     {
-        return std::holds_alternative<bool Experiment::*>(member) || std::holds_alternative<Fault::Kind Fault::*>(member);
+        return std::holds_alternative<bool Experiment::*>(member) || std::holds_alternative<Fault::Kind Fault::*>(member) ||
+               std::holds_alternative<bool Fault::*>(member);
     }
     /// True for an int, which is limited by range.
     bool isNumber() const;

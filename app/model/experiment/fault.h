@@ -60,6 +60,7 @@ struct FaultTarget
         FirstAttempts,
         OneRequest, ///< The first attempt of `request`.
         Share,      ///< Any attempt, with a probability of `perMillion`. The seed decides which.
+        FirstOfEachClient, ///< Only in runs that were saved by version 1.3 or earlier.
     };
     static constexpr int million = 1'000'000;
 
@@ -72,7 +73,7 @@ struct FaultTarget
     bool operator==(const FaultTarget &) const = default;
 };
 
-/// The crash that an experiment injects.
+/// The crash or the lost reply that an experiment injects.
 struct Fault
 {
     enum class Kind {
@@ -83,7 +84,17 @@ struct Fault
     Kind kind = Kind::Kill; ///< Also applies to manual and scheduled kills, so it matters even without a place.
     FaultPlace place = {};
     FaultTarget target = {};
+    /// The network drops the replies to the targeted attempts. See Experiment::losesReplyTo().
+    bool losesReply = false;
+    /// A kill after the last step also loses the reply, if the client has an attempt left. Only in runs that were saved by
+    /// version 1.3 or earlier.
+    bool killLosesReply = false;
 
+    static Fault lostReply(const FaultTarget &target = {}) { return {.target = target, .losesReply = true}; }
+    /// The same kind and target, with a crash at this place as the only fault.
+    Fault crashAt(const FaultPlace &other) const { return {kind, other, target}; }
+
+    bool isSet() const { return place || losesReply; }
     bool cutsPower() const { return kind == Kind::PowerCut; }
     void setCutsPower(bool cuts) { kind = cuts ? Kind::PowerCut : Kind::Kill; }
     FaultPlace::Index stepFor(bool isRelay) const { return isRelay ? place.relayStep() : place.step(); }

@@ -86,6 +86,7 @@ public:
 
     const Totals &totals() const { return m_faults.totals(); }
     const std::optional<Kill> &kill() const { return m_faults.lastKill(); }
+    const std::optional<FaultLog::LostReply> &firstLostReply() const { return m_faults.firstLostReply(); }
     bool retriedAfterKill() const { return m_faults.wasRetriedAfterKill(); }
     bool hasLostPower() const { return m_faults.hasLostPower(); }
     const Boxed<PowerCutReport> &cut() const { return m_faults.cut(); }

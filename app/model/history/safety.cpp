@@ -61,7 +61,7 @@ MissedFault missedFaultOf(const Moment &moment)
         return MissedFault::ScheduledFault;
     if (experiment.isTraffic() && experiment.cutAfterRequests > 0 && !moment.hasLostPower())
         return MissedFault::PowerCut;
-    if (experiment.script.dropsFirstReply && totals.messageFaults + totals.retries == 0)
+    if (experiment.fault.losesReply && !experiment.fault.place && totals.lostReplies == 0)
         return MissedFault::LostReply;
     if (experiment.service != ServiceFate::Up && moment.reachesOutside() && totals.failedCalls == 0)
         return MissedFault::FailedCall;

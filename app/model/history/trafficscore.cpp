@@ -32,6 +32,7 @@ std::optional<Verdict> TrafficScore::harm() const
 TrafficScore totalsOf(const Moment &moment)
 {
     return {.kills = moment.totals().kills,
+            .lostReplies = moment.totals().lostReplies,
             .retries = moment.totals().retries,
             .deletedRecords = moment.deletedRecords(),
             .fsyncs = moment.fsyncs(),

@@ -18,6 +18,7 @@ struct TrafficScore
     int pending = 0; ///< Those of `other` whose emails were still in the outbox when the run ended.
     int gaveUp = 0;  ///< Those of `other` whose clients used all their attempts.
     int kills = 0;
+    int lostReplies = 0;
     int retries = 0;
     int deletedRecords = 0;
     qint64 fsyncs = 0;

@@ -68,7 +68,7 @@ void FaultLog::apply(const Event &event, const Experiment &experiment, const Wor
         break;
     case EventKind::RequestLost:
     case EventKind::MessageDoubled: ++m_totals.messageFaults; break;
-    case EventKind::Replied: m_totals.messageFaults += event.lost ? 1 : 0; break;
+    case EventKind::Replied: countLostReply(event, experiment); break;
     case EventKind::CallAnswered:
         m_totals.failedCalls += int(!event.callAnswer->error.isEmpty() && event.callAnswer->error != protocol::keyConflictError);
         break;
@@ -91,6 +91,18 @@ void FaultLog::setStateAfterKill(const Counts &counts, qint64 mails, qint64 char
     m_kill->mails = mails;
     m_kill->charges = charges;
     m_kill->judgement = judgement;
+}
+
+void FaultLog::countLostReply(const Event &event, const Experiment &experiment)
+{
+    if (!event.lost)
+        return;
+    ++m_totals.messageFaults;
+    if (!experiment.fault.losesReply || event.instead)
+        return;
+    ++m_totals.lostReplies;
+    if (!m_firstLostReply)
+        m_firstLostReply = {event.client, event.tryNo, *event.request};
 }
 
 void FaultLog::countKill(const Event &event, const Experiment &experiment, const WorkerStatus &worker)

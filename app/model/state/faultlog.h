@@ -39,6 +39,13 @@ public:
         qint64 charges = 0; ///< Without the refunded ones.
         Judgement judgement = {};
     };
+    /// An attempt whose reply the experiment's fault has dropped.
+    struct LostReply
+    {
+        int client = -1;
+        int tryNo = 0;
+        Request request;
+    };
     struct Totals
     {
         int kills = 0; ///< Of workers and relays. A power cut is not a kill.
@@ -46,6 +53,7 @@ public:
         int killsAtKillPoint = 0, killsAtRelayKillPoint = 0; ///< These include a power cut.
         int killsAfterSkipping = 0;                          ///< At the kill point, of attempts that had skipped the work.
         int messageFaults = 0;                               ///< Lost or duplicated requests and replies.
+        int lostReplies = 0;                                 ///< Those of them that the experiment's fault has dropped.
         int failedCalls = 0;
         int serviceCrashes = 0;
         int lockTimeouts = 0; ///< Steps that failed because the file was locked.
@@ -65,6 +73,7 @@ public:
 
     const Totals &totals() const { return m_totals; }
     const std::optional<Kill> &lastKill() const { return m_kill; }
+    const std::optional<LostReply> &firstLostReply() const { return m_firstLostReply; }
     bool wasRetriedAfterKill() const { return m_wasRetried; }
     /// The server may not have restarted yet.
     bool hasLostPower() const { return m_cut.has_value() || (m_kill && m_kill->powerCut); }
@@ -73,9 +82,11 @@ public:
 
 private:
     void countKill(const Event &event, const Experiment &experiment, const WorkerStatus &worker);
+    void countLostReply(const Event &event, const Experiment &experiment);
 
     Totals m_totals;
     std::optional<Kill> m_kill;
+    std::optional<LostReply> m_firstLostReply;
     Boxed<PowerCutReport> m_cut;
     bool m_wasRetried = false;
 };

@@ -428,7 +428,7 @@ void Run::executeForced()
         return deliver(m_network.takeAt(reply));
     const int client = m_scheduler.implicitTimeout();
     m_log.advanceTo(m_scheduler.timeOfImplicitTimeout(client));
-    m_clients.timeOut(client);
+    timeOut(client);
 }
 
 void Run::execute(const Choice &choice, bool byUser)
@@ -438,8 +438,7 @@ void Run::execute(const Choice &choice, bool byUser)
     case Choice::Kind::Kill: return kill(choice.index, byUser);
     case Choice::Kind::Lock: return m_workers.stopWaitingForLock(choice.index);
     case Choice::Kind::Client:
-        return m_clients[choice.index].phase == ClientState::Phase::BackingOff ? send(choice.index)
-                                                                               : m_clients.timeOut(choice.index);
+        return m_clients[choice.index].phase == ClientState::Phase::BackingOff ? send(choice.index) : timeOut(choice.index);
     case Choice::Kind::Arrival:
     case Choice::Kind::Loss:
     case Choice::Kind::Copy:
@@ -480,6 +479,12 @@ void Run::send(int client)
         deliver(message);
 }
 
+void Run::timeOut(int client)
+{
+    m_clients.timeOut(client);
+    raiseQuestion();
+}
+
 void Run::deliver(const NetworkMessage &message)
 {
     if (message.reply)
@@ -492,10 +497,10 @@ void Run::deliver(const NetworkMessage &message)
 void Run::onReplied(NetworkMessage reply, bool diesFirst)
 {
     const Experiment &experiment = m_log.experiment();
-    // A power cut after the reply tests durability, so that reply is delivered.
-    reply.reply->lost = diesFirst && experiment.askAgain && !mayCutPower() && !m_clients.isLate(reply.attempt) &&
-                        m_clients[reply.attempt.client].attemptsLeft > 0;
-    reply.reply->lost |= experiment.script.dropsFirstReply && reply.attempt.isVeryFirst();
+    const Attempt &attempt = reply.attempt;
+    const bool willRetry = !m_clients.isLate(attempt) && m_clients[attempt.client].attemptsLeft > 0;
+    const bool isLostWithWorker = diesFirst && experiment.fault.killLosesReply && willRetry;
+    reply.reply->lost = isLostWithWorker || experiment.losesReplyTo(attempt.serial, attempt.number);
     if (experiment.messages && !reply.reply->lost)
         m_network.send(reply);
     else

@@ -43,7 +43,7 @@ public:
     static int paceDivisor(const Experiment &experiment);
     /// Makes each file operation a transition of its own, except at full speed.
     void setStepsInto(bool into) { m_stepsInto = into; }
-    /// The run pauses after a crash for which this is true, unless the pace is Unlimited; see questionRaised().
+    /// The run pauses after a crash or timeout for which this is true, unless the pace is Unlimited; see questionRaised().
     using PausePredicate = std::function<bool(const Timeline &)>;
     void pauseAfterCrash(PausePredicate predicate) { m_pausesAfterCrash = std::move(predicate); }
     /// Continues at this pace, and pauses before the first transition at which isThere is true; see targetReached().
@@ -101,7 +101,7 @@ Q_SIGNALS:
     void happened(const retrylab::Event &event);
     /// Nothing is left to do until the next call from outside.
     void settled();
-    /// The run has paused after a crash, so that the user can predict the outcome.
+    /// The run has paused after a crash or timeout, so that the user can predict the outcome.
     void questionRaised();
     /// The run has paused at the target of playUntil().
     void targetReached();
@@ -126,6 +126,7 @@ private:
     void offerChoices();
 
     void send(int client);
+    void timeOut(int client);
     void deliver(const NetworkMessage &message);
     void onReplied(NetworkMessage reply, bool diesFirst);
     void onDied(const std::optional<Attempt> &attempt);

@@ -133,8 +133,7 @@ Chaos::Chaos(const Experiment &base, int kills, QString folder, WorkerPool &pool
     m_base.requestsEach = 1;
     m_base.workers = std::max(2, m_base.clients);
     m_base.policy.tries = kStormTries + kCalmTries;
-    m_base.askAgain = false;
-    m_base.fault.place = {};
+    m_base.fault = m_base.fault.crashAt({});
     m_base.schedule.clear();
 }
 

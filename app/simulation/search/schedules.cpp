@@ -40,7 +40,7 @@ bool mayIgnoreKillHistory(const Experiment &experiment, const ScheduleOptions &o
 {
     return options.onlyEnds && options.kills && options.merge && !experiment.fault.place && !experiment.messages
         && !experiment.retryDesign && !experiment.retryAfterSeconds && experiment.firstTryDelayMs == 0
-        && !experiment.script.dropsFirstReply && experiment.policy.retryAs == RetryAs::Same && experiment.policy.tries > 1;
+        && !experiment.fault.losesReply && experiment.policy.retryAs == RetryAs::Same && experiment.policy.tries > 1;
 }
 
 /// Whether a lock has timed out, or an attempt has failed although its worker was not killed.
@@ -63,10 +63,8 @@ Experiment raceOf(const Experiment &base, int workers)
     race.clients = race.workers = workers;
     race.sharedRequest = true;
     race.requestsEach = 1;
-    race.askAgain = false;
     race.script = {};
-    race.fault.target = {};
-    race.fault.place = FaultPlace::beforeRelayStep(base.fault.place.relayStep());
+    race.fault = {base.fault.kind, FaultPlace::beforeRelayStep(base.fault.place.relayStep())};
     return race;
 }
 

@@ -4,7 +4,7 @@ namespace retrylab {
 
 Experiment sweepSettings(Experiment settings)
 {
-    settings.fault.place = {};
+    settings.fault = settings.fault.crashAt({});
     settings.cutOutcome = 0;
     settings.script = {};
     settings.emptyFirst = true;

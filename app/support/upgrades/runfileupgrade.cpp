@@ -10,8 +10,8 @@
 #include <initializer_list>
 #include <utility>
 
-// Versions 2 to 12 only added optional fields and names. Version 13 removed "countedClock", and stores the exact result of each
-// outcome of a power cut.
+// Versions 2 to 12 only added optional fields and names. Version 13 removed "countedClock", stores the exact result of each
+// outcome of a power cut, and replaced "askAgain" and "dropsFirstReply" with "killLosesReply" and "losesReply".
 namespace retrylab {
 
 /// The "powerCut" of an experiment in version 1: a cut before the run, which left the files that the run started from.
@@ -49,11 +49,65 @@ void removeExperimentField(QJsonObject &owner, QStringView key)
         owner[u"experiment"] = experiment;
 }
 
-void removeCountedClock(QJsonObject &run)
+bool isStoredTraffic(const QJsonValue &experiment)
 {
-    removeExperimentField(run, u"countedClock");
+    return experiment[u"workload"].toString() == u"traffic";
+}
+
+bool mayKillAfterLastStep(const QJsonObject &experiment)
+{
+    const auto isAfterLastStep = [&experiment](QStringView design) {
+        const QJsonValue steps = experiment[design][u"steps"];
+        return steps.isArray() && experiment[u"killGap"].toInt(-1) == steps.toArray().size();
+    };
+    return experiment[u"killsAnywhere"].toBool() || isAfterLastStep(u"design") || isAfterLastStep(u"retryDesign");
+}
+
+/// Such a kill also lost the reply, unless "askAgain" was false.
+void upgradeKillAfterReply(QJsonObject &experiment)
+{
+    const bool losesReply = experiment.take(u"askAgain").toBool(true) && !experiment.value(u"cutsPower").toBool();
+    if (losesReply && mayKillAfterLastStep(experiment))
+        experiment[u"killLosesReply"] = true;
+}
+
+/// Each client lost the reply to its very first attempt, whatever the target was.
+void upgradeDroppedFirstReply(QJsonObject &experiment)
+{
+    QJsonObject script = experiment.value(u"script").toObject();
+    if (!script.take(u"dropsFirstReply").toBool())
+        return;
+    experiment[u"script"] = script;
+    experiment[u"losesReply"] = true;
+    const bool hasCrash = experiment.value(u"killGap").toInt(-1) >= 0 || experiment.value(u"relayKillGap").toInt(-1) >= 0 ||
+                          experiment.value(u"killsAnywhere").toBool();
+    if (hasCrash) // The target belongs to it.
+        return;
+    const bool sendsMoreOrders = experiment.value(u"workload").toString() == u"orders" &&
+                                 experiment.value(u"requestsEach").toInt() > 1;
+    if (sendsMoreOrders || isStoredTraffic(experiment))
+        experiment[u"killTarget"] = QStringLiteral("first-of-each-client");
+    else
+        experiment.remove(u"killTarget");
+}
+
+/// `owner` is a run or its baseline.
+void upgradeExperimentOf(QJsonObject &owner)
+{
+    QJsonObject experiment = owner.value(u"experiment").toObject();
+    if (experiment.isEmpty())
+        return;
+    experiment.remove(u"countedClock");
+    upgradeKillAfterReply(experiment);
+    upgradeDroppedFirstReply(experiment);
+    owner[u"experiment"] = experiment;
+}
+
+void upgradeExperiments(QJsonObject &run)
+{
+    upgradeExperimentOf(run);
     if (QJsonObject baseline = run.value(u"baseline").toObject(); !baseline.isEmpty()) {
-        removeExperimentField(baseline, u"countedClock");
+        upgradeExperimentOf(baseline);
         run[u"baseline"] = baseline;
     }
 }
@@ -86,11 +140,6 @@ std::pair<qint64, qint64> storedStepCounts(const QJsonValue &experiment, std::in
     };
     const QJsonObject design = experiment[u"design"].toObject();
     return {countIn(design), countIn(experiment[u"retryDesign"].toObject(design))};
-}
-
-bool isStoredTraffic(const QJsonValue &experiment)
-{
-    return experiment[u"workload"].toString() == u"traffic";
 }
 
 /// The fields that describe an outcome at one time.
@@ -145,7 +194,7 @@ RunUpgrade::RunUpgrade(QJsonObject run, int version) : m_run(std::move(run)), m_
 {
     if (m_isCurrent)
         return;
-    removeCountedClock(m_run);
+    upgradeExperiments(m_run);
     moveEarlierPowerCutToCaption(m_run);
     const QJsonValue experiment = m_run.value(u"experiment");
     const qint64 senders = experiment[u"sharedRequest"].toBool() ? 1 : experiment[u"clients"].toInt(1);

@@ -122,8 +122,8 @@ class TestLabReport : public QObject
         case Kind::EarlierRows:
         case Kind::AlreadyDone: return false; // Every run here starts on empty tables.
         case Kind::FaultMissed:
-            return bool(run.experiment().fault.place) || run.experiment().cutAfterRequests > 0 ||
-                   run.experiment().service != ServiceFate::Up || run.experiment().script.dropsFirstReply;
+            return run.experiment().fault.isSet() || run.experiment().cutAfterRequests > 0 ||
+                   run.experiment().service != ServiceFate::Up;
         case Kind::NoFault: return countOf(run, EventKind::Killed) == 0 && !has(run, isRetry);
         case Kind::NothingAtStake: return wasCut && std::none_of(events.begin(), cut, addsRows);
         case Kind::PartlyTested: return run.experiment().fault.place.isAnywhere() && countOf(run, EventKind::Killed) > 0;
@@ -355,6 +355,23 @@ private Q_SLOTS:
             }
         }
         QVERIFY(harms > 0);
+    }
+
+    void theFixForALostReplyLosesItToo()
+    {
+        for (const ClientMode mode : {ClientMode::DifferentRequests, ClientMode::SameRequest, ClientMode::Continuous}) {
+            RunPlan plan{LabTest::experiment(u"effect-only")};
+            plan.experiment.fault = Fault::lostReply();
+            plan.experiment.trafficRequests = 12;
+            setClientsWithDefaults(plan.experiment, 3, mode);
+            const Played played = play(plan);
+            QVERIFY2(!played.isHarmless() && played.report.suggestion, qPrintable(plan.description()));
+            QCOMPARE(played.report.suggestion->experiment.fault, plan.experiment.fault);
+            const Played fixed = follow(*played.report.suggestion);
+            QVERIFY(fixed.isHarmless() && fixed.end().totals().lostReplies > 0);
+            QCOMPARE(fixed.report.headline.reason.kind, Kind::Prevented);
+            QCOMPARE(verdictTone(*fixed.report.headline.verdict), VerdictTone::Good);
+        }
     }
 
     void aFixCombinesChangesOnlyIfItMust()

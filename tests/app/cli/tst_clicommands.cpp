@@ -52,6 +52,25 @@ private Q_SLOTS:
         }
     }
 
+    void lostReplyIsAFault()
+    {
+        const auto firstRow = [](const char *command) {
+            const Ended ended = retrylabRun(words(command) + QStringList{"--lost-reply", "--format", "json"});
+            return QJsonDocument::fromJson(ended.out.toUtf8())["rows"][0].toObject();
+        };
+        const QJsonObject checked = firstRow("check effect-only");
+        QCOMPARE(checked["fault"].toString(), "lost-reply");
+        QCOMPARE(checked["verdict"].toString(), "duplicate");
+        const QJsonObject traffic = firstRow("run traffic effect-only --requests 10 --kill-request 4");
+        QCOMPARE(traffic["lost_replies"].toInt(), 1);
+        QCOMPARE(traffic["duplicate"].toInt(), 1);
+        for (const char *command : {"check effect-only --kill 1", "check effect-only --inside insert-job", "window --power-cut"}) {
+            const Ended ended = retrylabRun(words(command) + QStringList{"--lost-reply"});
+            QCOMPARE(ended.code, 2);
+            QVERIFY2(ended.err.contains("--lost-reply"), qPrintable(ended.err));
+        }
+    }
+
     SLOW void runsAreKept()
     {
         const QTemporaryDir folder;

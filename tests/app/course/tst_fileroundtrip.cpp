@@ -66,7 +66,6 @@ class TestFileRoundTrip : public QObject
         if (any.flag()) {
             e.schedule = {{Choice::Kind::Loss, any.count()}};
             e.messages = true;
-            e.askAgain = false;
             json["schedule"] = scheduleText(e.schedule);
         }
         return json;

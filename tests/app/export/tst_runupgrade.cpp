@@ -1,5 +1,6 @@
 #include "export/runfile/runfile.h"
 #include "export/runfile/runjson.h"
+#include "model/experiment/clientmode.h"
 #include "model/history/moment.h"
 #include "support/labtest.h"
 #include "support/testprogram.h"
@@ -40,6 +41,16 @@ class TestRunUpgrade : public QObject
                      << verdictLabel({outcome.result.verdict.value_or(Verdict::Corrupt), outcome.result.detail.qualifier});
         }
         return verdicts;
+    }
+
+    static QStringList lostRepliesOf(const Recording &run)
+    {
+        QStringList attempts;
+        for (const Event &event : run.events) {
+            if (event.lost)
+                attempts << event.request->reference() + u' ' + QString::number(event.tryNo);
+        }
+        return attempts;
     }
 
 private Q_SLOTS:
@@ -115,6 +126,61 @@ private Q_SLOTS:
         QVERIFY(outcomes.size() > 1 && outcomes.constLast().result.detail.copies > 2);
         experiment.cutOutcome = int(outcomes.size()) - 1;
         QVERIFY(outcomes.constLast().result == outcomeOf(endOf(recordingOf(experiment))));
+    }
+
+    void lostRepliesOfOldRunsHappenAgain_data()
+    {
+        QTest::addColumn<Experiment>("experiment");
+        QTest::addColumn<QByteArray>("current");
+        QTest::addColumn<QByteArray>("old");
+        const QByteArray losesReply = R"("losesReply":true,)", dropped = R"("script":{"dropsFirstReply":true},)";
+        const QByteArray killLosesReply = R"("killLosesReply":true,)";
+
+        Experiment one = LabTest::experiment(u"effect-only");
+        one.fault = Fault::lostReply();
+        QTest::newRow("dropped reply") << one << losesReply << dropped;
+
+        Experiment several = one;
+        setClients(several, 3, ClientMode::DifferentRequests);
+        QTest::newRow("unused target") << several << losesReply << QByteArray(dropped + R"("killTarget":"share",)");
+
+        several.requestsEach = 2;
+        several.fault.target.kind = FaultTarget::Kind::FirstOfEachClient;
+        const QByteArray ofEachClient = R"("killTarget":"first-of-each-client",)" + losesReply;
+        QTest::newRow("several orders each") << several << ofEachClient << dropped;
+
+        Experiment traffic = several;
+        traffic.workload = ClientWorkload::Traffic;
+        traffic.trafficRequests = 12;
+        QTest::newRow("traffic") << traffic << ofEachClient << dropped;
+
+        several.fault.place = FaultPlace::beforeStep(1);
+        several.fault.target = FaultTarget::onlyRequest(5);
+        QTest::newRow("with a kill") << several << losesReply << dropped;
+
+        Experiment killed = LabTest::experiment(u"effect-only", "after-reply");
+        const QByteArray place = R"("killGap":2)";
+        QTest::newRow("kill that delivered") << killed << place << QByteArray(place + R"(,"askAgain":false)");
+        QTest::newRow("power cut") << cutAt(u"effect-only", "after-reply") << place << place;
+
+        killed.fault.killLosesReply = true;
+        QTest::newRow("kill after the reply") << killed << QByteArray(place + R"(,"killLosesReply":true)") << place;
+
+        traffic.fault = {.place = FaultPlace::anywhere(), .killLosesReply = true};
+        QTest::newRow("kills anywhere") << traffic << killLosesReply << QByteArray();
+    }
+    void lostRepliesOfOldRunsHappenAgain()
+    {
+        QFETCH(const Experiment, experiment);
+        QFETCH(const QByteArray, current);
+        QFETCH(const QByteArray, old);
+        QByteArray json = jsonOfRun(recordingOf(experiment));
+        QVERIFY2(json.contains(current), json.left(1000));
+        const auto read = runsFromJson(json.replace(current, old), kVersionOfRelease13);
+        QVERIFY(read);
+        const Recording &stored = read->constFirst().recording;
+        QCOMPARE(stored.experiment, experiment);
+        QCOMPARE(lostRepliesOf(recordingOf(stored.experiment)), lostRepliesOf(stored));
     }
 
     void onlyEarlierVersionsHaveCountedClock()

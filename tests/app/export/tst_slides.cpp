@@ -323,8 +323,7 @@ private Q_SLOTS:
         step.options->askedAt = SlideOptions::AskedAt::BeforeCrash; // A kill does not change the committed rows.
         QCOMPARE(slideOf(step).askedAt, 1);
 
-        Experiment replied = LabTest::experiment(u"one-commit", "after-reply");
-        replied.askAgain = false;
+        const Experiment replied = LabTest::experiment(u"one-commit", "after-reply");
         step = {.recording = {replied, {}, LabTest().run(replied).events()},
                 .options = SlideOptions{SlideOptions::Question::LastReply, SlideOptions::AskedAt::AfterCrash}};
         const QList<Event> seen = step.recording.events.first(slideOf(step).askedAt);
@@ -345,7 +344,8 @@ private Q_SLOTS:
     void aQuestionNamesWhatWasDoneByHand()
     {
         LabTest lab;
-        const Experiment experiment = LabTest::experiment(u"one-commit", "after-reply");
+        Experiment experiment = LabTest::experiment(u"one-commit", "after-reply");
+        experiment.fault.killLosesReply = true;
         Run run(experiment, lab.file(), lab.pool());
         const auto step = [&] { return SavedRun{.recording = {experiment, {}, run.timeline().events()}}; };
         run.start();

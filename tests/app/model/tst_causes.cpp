@@ -56,7 +56,7 @@ class TestCauses : public QObject
         base.design = design;
         QList<Experiment> all = atEachKillPoint(base);
         const auto add = [&]() -> Experiment & { return all.emplaceBack(base); };
-        add().script.dropsFirstReply = true;
+        add().fault.losesReply = true;
         add().script.followUps = {FollowUp::RetryWithOtherPayload};
         add().script.followUps = storesRecord(design) ? QList{FollowUp::DeleteRecords, FollowUp::Retry} : QList{FollowUp::Retry};
         add().firstTryDelayMs = 1000;

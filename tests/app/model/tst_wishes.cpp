@@ -125,21 +125,21 @@ private Q_SLOTS:
     void lostReply_data()
     {
         QTest::addColumn<int>("tries");
-        QTest::addColumn<bool>("askAgain");
+        QTest::addColumn<bool>("killLosesReply");
         QTest::newRow("asks again") << 3 << true;
         QTest::newRow("asks once") << 1 << true;
         QTest::newRow("arrives") << 3 << false;
     }
-    /// A server that dies after its reply takes it along, if its client is to ask again: then the client has heard nothing.
+    /// A kill after the reply delivers it. In an older saved run, it loses the reply if the client has an attempt left.
     void lostReply()
     {
         QFETCH(int, tries);
-        QFETCH(bool, askAgain);
-        const bool isLost = tries > 1 && askAgain;
+        QFETCH(bool, killLosesReply);
+        const bool isLost = tries > 1 && killLosesReply;
         LabTest lab;
         Experiment experiment = LabTest::experiment(u"one-commit", "after-reply");
         experiment.policy.tries = tries;
-        experiment.askAgain = askAgain;
+        experiment.fault.killLosesReply = killLosesReply;
         const Timeline timeline = lab.run(experiment);
         const Event &replied = timeline.events()[indexOfFirst(timeline, EventKind::Replied)];
         QCOMPARE(replied.lost, isLost);

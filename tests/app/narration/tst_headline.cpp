@@ -102,7 +102,7 @@ private Q_SLOTS:
         walk(LabTest().run(experiment));
 
         experiment = LabTest::experiment(u"queue-done-last");
-        experiment.script.dropsFirstReply = true;
+        experiment.fault.losesReply = true;
         experiment.clients = 2;
         const Timeline run = LabTest().run(experiment);
         QCOMPARE(headlineOf(run.latest()).detail,

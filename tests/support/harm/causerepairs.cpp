@@ -155,7 +155,7 @@ void removeIdleFaults(RunPlan &plan, const QList<Event> &events)
     if (never([](const Event &event) { return event.tryNo > 1 && event.kind == EventKind::RequestReceived && !event.relay; }))
         experiment.policy.retryAs = RetryAs::Same;
     if (never([](const Event &event) { return event.lost; }))
-        experiment.script.dropsFirstReply = false;
+        experiment.fault.losesReply = false;
     if (never([](const Event &event) { return event.facts->error.contains("locked"); }))
         experiment.file.lockWaitMs = limits::lockWaitMs.high;
     if (never([](const Event &event) { return event.kind == EventKind::Killed && event.relay; }))

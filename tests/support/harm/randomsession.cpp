@@ -71,7 +71,7 @@ private:
         experiment.trafficRequests = m_random.bounded(1, oneIn(3) ? 37 : 13);
         experiment.cutAfterRequests = oneIn(4) ? m_random.bounded(1, experiment.trafficRequests + 1) : 0;
         experiment.cutOutcome = m_random.bounded(4);
-        if (!oneIn(3)) {
+        if (!oneIn(3) && !experiment.fault.losesReply) {
             experiment.fault.place = FaultPlace::anywhere();
             experiment.fault.target = FaultTarget::share(m_random.bounded(FaultTarget::million / 2));
         }
@@ -105,7 +105,7 @@ private:
         }
         if (experiment.fault.cutsPower() && oneIn(2)) // Only this level can corrupt the file.
             experiment.file.synchronous = Synchronous::Off;
-        experiment.askAgain = !oneIn(6);
+        experiment.fault.killLosesReply = oneIn(6) && !experiment.fault.cutsPower();
         if (experiment.isTraffic() || oneIn(12))
             drawTraffic(experiment);
         else
@@ -241,10 +241,8 @@ QString RandomSession::description() const
         settings << QString("cutOutcome=%1").arg(experiment.cutOutcome);
     if (experiment.messages)
         settings << "messages=true";
-    if (!experiment.askAgain)
-        settings << "askAgain=false";
-    if (experiment.script.dropsFirstReply)
-        settings << "dropsFirstReply=true";
+    if (experiment.fault.killLosesReply)
+        settings << "killLosesReply=true";
     for (const FollowUp followUp : experiment.script.followUps)
         settings << "then " + QStringList{"retry", "retry with another payload", "delete the records"}.value(int(followUp));
     return QString("Seed %1\nSettings: %2\nActions:\n  %3")

@@ -35,6 +35,10 @@ public:
             drawTraffic(experiment);
         else
             drawInterventions(experiment);
+        if (oneIn(8)) {
+            experiment.fault = generateLostReply(m_random);
+            experiment.cutOutcome = 0;
+        }
         return m_plan;
     }
 
@@ -91,7 +95,7 @@ private:
     void drawInterventions(Experiment &experiment)
     {
         using enum Choice::Kind;
-        experiment.script.dropsFirstReply = oneIn(8);
+        experiment.fault.losesReply = oneIn(8);
         for (int count = oneIn(8) ? m_random.bounded(1, 3) : 0; count > 0; --count)
             experiment.script.followUps << pickOne<FollowUp>(
                 m_random, {FollowUp::Retry, FollowUp::RetryWithOtherPayload, FollowUp::DeleteRecords});
@@ -143,8 +147,6 @@ QString RunPlan::description() const
         parts << QString("fatefulCall=%1").arg(experiment.fatefulCall);
     if (experiment.messages)
         parts << "messages";
-    if (experiment.script.dropsFirstReply)
-        parts << "dropsFirstReply";
     if (interleaving)
         parts << "interleaved";
     for (const Turn &turn : turns)

@@ -154,8 +154,9 @@ protected:
         QVERIFY2(segment && segment->isVisible(), name);
         QTest::mouseClick(segment, Qt::LeftButton);
     }
-    void chooseFailure(Fault::Kind kind) { clickSegment("failure", kind == Fault::Kind::PowerCut ? 1 : 0); }
-    void chooseNoFailure() { clickSegment("failure", 2); }
+    void chooseFailure(Fault::Kind kind) { clickSegment("failure", kind == Fault::Kind::PowerCut ? 2 : 0); }
+    void chooseLostReply() { clickSegment("failure", 1); }
+    void chooseNoFailure() { clickSegment("failure", 3); }
     void clickTab(const char *bar, int index) const
     {
         auto *tabs = find<QTabBar>(bar);

@@ -62,7 +62,7 @@ void ManualController::resumeHere(const std::function<void(Run &)> &messageActio
 {
     Recording earlier = m_playback.recording(m_session.file());
     const Experiment &chosen = m_settings.current();
-    if (!m_playback.moment().kill() && chosen.design == earlier.experiment.design &&
+    if (!m_playback.moment().kill() && !earlier.experiment.fault.losesReply && chosen.design == earlier.experiment.design &&
         chosen.isTraffic() == earlier.experiment.isTraffic())
         earlier.experiment.fault.place = chosen.fault.place;
     qsizetype position = m_playback.position();

@@ -237,8 +237,10 @@ void SetupColumn::showSettings()
     const QString ofCut = experiment.file.journal == Journal::Wal
                               ? tr("A commit appends pages to a log, the WAL. The level sets its fsyncs.")
                               : tr("A commit first saves the old pages in a journal. The level sets its fsyncs.");
-    m_levelNote->setText(
-        hasPowerCut(experiment) ? ofCut : tr("The level matters in a power cut. A kill has the same result at every level."));
+    const QString ofOtherFault = experiment.fault.losesReply
+                                     ? tr("The level matters in a power cut, not for a lost reply.")
+                                     : tr("The level matters in a power cut. A kill has the same result at every level.");
+    m_levelNote->setText(hasPowerCut(experiment) ? ofCut : ofOtherFault);
     m_levelTitle->setToolTip(m_levelNote->text());
 
     Experiment chosen = experiment, usual = experiment;

@@ -44,7 +44,16 @@ StepList::CutPoint::Mark markOfFault(const Fault &fault, bool isRelay, int steps
     return !isRelay && fault.place.fileOp() ? InsideNextStep : Here;
 }
 
-QString labelOfFault(const Experiment &experiment)
+QString withTarget(QStringList words, const FaultTarget &target)
+{
+    if (target.kind == FaultTarget::Kind::OneRequest)
+        words << DesignStepsText::tr("request %1").arg(target.request);
+    if (target.kind == FaultTarget::Kind::Share)
+        words << shareText(target.perMillion);
+    return words.join(u", ");
+}
+
+QString labelOfCrash(const Experiment &experiment)
 {
     const Fault &fault = experiment.fault;
     QStringList words{fault.cutsPower() ? DesignStepsText::tr("power cut") : DesignStepsText::tr("kill")};
@@ -52,12 +61,19 @@ QString labelOfFault(const Experiment &experiment)
         words << DesignStepsText::tr("at any point");
     if (fault.place.fileOp())
         words << DesignStepsText::tr("inside the next step");
-    const FaultTarget target = experiment.target();
-    if (target.kind == FaultTarget::Kind::OneRequest)
-        words << DesignStepsText::tr("request %1").arg(target.request);
-    if (target.kind == FaultTarget::Kind::Share)
-        words << shareText(target.perMillion);
-    return words.join(u", ");
+    if (fault.killLosesReply && fault.place.step())
+        words << lostReplyLabel(experiment.design);
+    return withTarget(words, experiment.target());
+}
+
+void markLostReply(StepList &list, const Design &design, const FaultTarget &target)
+{
+    const qsizetype reply = design.steps.indexOf(Step::Reply);
+    if (reply < 0)
+        return;
+    StepList::Step &step = list.sections.first().steps[reply];
+    step.emphasis = StepList::Step::Emphasis::Lost;
+    step.note = {withTarget({DesignStepsText::tr("is lost", "follows the step “reply”")}, target), StepList::Note::Style::Bad};
 }
 
 /// A picture has no tooltips, so its title explains the boxes.
@@ -97,6 +113,13 @@ StepList stepListWithKillPoints(const Design &design, const Fault &fault)
     return list;
 }
 
+StepList stepListWithLostReply(const Design &design)
+{
+    StepList list = stepListOf(design);
+    markLostReply(list, design, {});
+    return list;
+}
+
 StepList stepListWithFault(const Experiment &experiment)
 {
     using Mark = StepList::CutPoint::Mark;
@@ -105,8 +128,10 @@ StepList stepListWithFault(const Experiment &experiment)
         section.cutPoints.removeIf([](const StepList::CutPoint &point) { return point.mark == Mark::None; });
         const bool isNamedAbove = experiment.fault.place.isAnywhere() && &section != &list.sections.constFirst();
         if (!section.cutPoints.isEmpty() && !isNamedAbove)
-            section.cutPoints.first().note = {labelOfFault(experiment), StepList::Note::Style::Bad};
+            section.cutPoints.first().note = {labelOfCrash(experiment), StepList::Note::Style::Bad};
     }
+    if (experiment.fault.losesReply)
+        markLostReply(list, experiment.design, experiment.fault.place ? FaultTarget() : experiment.target());
     return list;
 }
 

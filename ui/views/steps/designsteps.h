@@ -15,7 +15,9 @@ struct KillPointResults;
 StepList stepListOf(const Design &design);
 /// With a cut point at every kill point, and the fault's place marked.
 StepList stepListWithKillPoints(const Design &design, const Fault &fault);
-/// For a picture: only the fault's place has a cut point, and its note names the fault.
+/// Without cut points. The reply is marked as lost.
+StepList stepListWithLostReply(const Design &design);
+/// For a picture: only the fault's place has a cut point, and its note names the fault. A lost reply is marked on its step.
 StepList stepListWithFault(const Experiment &experiment);
 /// For a picture: every kill point has its outcome as a note.
 StepList stepListWithOutcomes(const KillPointResults &results);

@@ -23,6 +23,7 @@ struct StepList
             Strong,
             StruckOut,
             OutsideBox, ///< It happens between the steps of a box, but is not part of their commit.
+            Lost,       ///< Its message is lost. A cross and the note follow the text.
         };
         QString text;
         QString toolTip = {};

@@ -108,7 +108,22 @@ private:
         m_painter.setFont(font);
         m_painter.setPen(font.strikeOut() ? m_colors.dim : m_colors.text);
         paintElided(step.text, room, Qt::AlignLeft);
-        paintNote(step.note, m_layout.stepNoteRect(number), false);
+        if (step.emphasis == StepList::Step::Emphasis::Lost)
+            paintLoss(step.note, room.left() + QFontMetricsF(font).horizontalAdvance(step.text), m_layout.stepNoteRect(number));
+        else
+            paintNote(step.note, m_layout.stepNoteRect(number), false);
+    }
+
+    void paintLoss(const StepList::Note &note, qreal textRight, QRectF room) const
+    {
+        const qreal em = m_layout.lineHeight();
+        paintCrash({textRight + em * 0.9, room.center().y()}, em * 0.5);
+        room.setLeft(textRight + em * 1.7);
+        QFont font = m_layout.font();
+        font.setBold(true);
+        m_painter.setFont(font);
+        m_painter.setPen(colorOf(note.style));
+        paintElided(note.text, room, Qt::AlignLeft);
     }
 
     void paintCutPoint(const StepList::CutPoint &point, int number, bool isHovered) const

@@ -91,7 +91,6 @@ private Q_SLOTS:
             else
                 QTest::keyClicks(find<QLineEdit>("payload"), "x");
             QCOMPARE(hasSchedule(), what == "payload");
-            QCOMPARE(m_window->view().experiment().askAgain, !hasSchedule());
             QCOMPARE(find<QLabel>("followedSchedule")->isVisible(), hasSchedule());
         }
     }

@@ -111,9 +111,9 @@ private Q_SLOTS:
             QCOMPARE(judgementOf(now()), failure->harm);
             QCOMPARE(column("jobs", 0).size(), failure->harm.verdict == Verdict::Duplicate ? 2 : 1);
             const auto *field = find<SegmentedControl>("failure");
-            QCOMPARE(field->segment(field->current())->text(), now().hasLostPower() ? "Power cut"
-                                                               : now().kill()       ? "Kill"
-                                                                                    : "None");
+            const QString crash = now().hasLostPower() ? "Power cut" : "Kill";
+            const QString other = now().firstLostReply() ? "Lost reply" : "None";
+            QCOMPARE(field->segment(field->current())->text(), now().kill() ? crash : other);
         }
         click<QToolButton>("ownSettings");
         QCOMPARE(m_window->view().experiment(), own);

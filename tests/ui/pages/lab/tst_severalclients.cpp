@@ -90,6 +90,48 @@ private Q_SLOTS:
         QVERIFY2(headlineDetail().startsWith("Nothing had been committed yet"), qPrintable(headlineDetail()));
     }
 
+    void aLostReplyObeysTheTargetAndHasAFix()
+    {
+        chooseDesign(u"effect-only");
+        const FaultPlace killPoint = settings().fault.place;
+        chooseLostReply();
+        chooseClients(u"3");
+        QCOMPARE(settings().fault, Fault::lostReply());
+        QCOMPARE(killPoints().itemCount(), settings().design.steps.size());
+        QVERIFY(find<QAbstractButton>("killTarget")->isVisible());
+        edit([](Experiment &experiment) { experiment.fault.target = FaultTarget::onlyRequest(2); });
+        run();
+        QCOMPARE(now().totals().kills, 0);
+        QCOMPARE(now().assessment().count(Verdict::Duplicate), 1);
+        QCOMPARE(now().assessment().at(1).verdict(), Verdict::Duplicate);
+
+        QTRY_VERIFY(!nextStep().isEmpty());
+        runBy([this] { click<QAbstractButton>("nextStep"); });
+        QCOMPARE(now().totals().lostReplies, 1);
+        QCOMPARE(now().verdict(), Verdict::Once);
+
+        chooseDesign(u"effect-only");
+        chooseFailure(Fault::Kind::Kill);
+        QVERIFY(!settings().fault.losesReply && settings().fault.place == killPoint);
+    }
+
+    void aLostReplyStopsTheRunForAPrediction()
+    {
+        chooseDesign(u"effect-only");
+        chooseLostReply();
+        auto &predictions = m_window->view().predictions();
+        predictions.setEnabled(true);
+        almostFullSpeed();
+        press("run");
+        QTRY_VERIFY(predictions.visibleQuestion());
+        QCOMPARE(now().clients()[0].state, Moment::Client::State::BackingOff);
+        QCOMPARE(now().totals().retries, 0);
+        predictions.answer({*predictions.visibleQuestion(), 2});
+        settle();
+        QCOMPARE(now().verdict(), Verdict::Duplicate);
+        QVERIFY2(feedback().contains("Correct"), qPrintable(feedback()));
+    }
+
     void aPowerCutThatNeverCameIsSaidSo()
     {
         chooseDesign(u"one-commit");

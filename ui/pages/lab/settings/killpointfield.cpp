@@ -40,11 +40,18 @@ int firstHarmfulPoint(const QList<KillPointList::Result> &results)
     return found == results.end() ? -1 : int(found - results.begin());
 }
 
+KillPointField::Segment segmentOf(const Fault &fault)
+{
+    if (fault.place)
+        return fault.cutsPower() ? KillPointField::PowerCut : KillPointField::Kill;
+    return fault.losesReply ? KillPointField::LostReply : KillPointField::None;
+}
+
 } // namespace
 
 KillPointField::KillPointField(ExperimentModel &settings, KillPointOutcomes &outcomes)
     : m_settings(settings), m_outcomes(outcomes), m_title(new SectionTitle), m_boxNote(new NoteLabel), m_caption(new NoteLabel),
-      m_crash(new SegmentedControl("failure", None + 1)), m_list(new KillPointList), m_scroll(new ListScrollArea),
+      m_fault(new SegmentedControl("failure", None + 1)), m_list(new KillPointList), m_scroll(new ListScrollArea),
       m_target(new TargetButton)
 {
     m_caption->setObjectName(u"outcomeCaption"_s);
@@ -65,7 +72,7 @@ KillPointField::KillPointField(ExperimentModel &settings, KillPointOutcomes &out
     column->setContentsMargins({});
     column->setSpacing(3);
     column->addLayout(heading);
-    column->addWidget(m_crash);
+    column->addWidget(m_fault);
     column->addWidget(m_caption);
     column->addWidget(m_scroll, 1);
     column->addWidget(m_target);
@@ -74,9 +81,9 @@ KillPointField::KillPointField(ExperimentModel &settings, KillPointOutcomes &out
         m_settings.edit([&place](Experiment &experiment) { experiment.fault.place = place; });
     };
     connect(m_list, &KillPointList::picked, this,
-            [this, setPlace](const FaultPlace &place) { place ? setPlace(place) : chooseCrash(None); });
+            [this, setPlace](const FaultPlace &place) { place ? setPlace(place) : chooseFault(None); });
     connect(m_list, &KillPointList::linkActivated, this, &KillPointField::askForPrediction);
-    connect(m_crash, &SegmentedControl::picked, this, [this](int crash) { chooseCrash(Crash(crash)); });
+    connect(m_fault, &SegmentedControl::picked, this, [this](int segment) { chooseFault(Segment(segment)); });
     connect(m_target, &TargetButton::anywherePicked, this, [setPlace] { setPlace(FaultPlace::anywhere()); });
     connect(m_target, &TargetButton::picked, this, [this](const FaultTarget &target) {
         m_settings.edit([&target](Experiment &experiment) { experiment.fault.target = target; });
@@ -93,10 +100,11 @@ void KillPointField::showSettings()
     const Experiment &experiment = m_settings.current();
     if (experiment.fault.place)
         m_lastWithCrash = experiment;
-    m_crash->setCurrent(!experiment.fault.place ? None : experiment.fault.cutsPower() ? PowerCut : Kill);
+    const Segment segment = segmentOf(experiment.fault);
+    m_fault->setCurrent(segment);
     m_list->setExperiment(experiment);
     m_target->setExperiment(experiment);
-    if (const bool hasCrash = bool(experiment.fault.place); std::exchange(m_hasCrash, hasCrash) != hasCrash)
+    if (std::exchange(m_shownSegment, segment) != segment)
         showOutcomes(); // They stay the same, but their caption does not.
     QMetaObject::invokeMethod(this, &KillPointField::revealKillPoint, Qt::QueuedConnection); // After the list has its new height.
 }
@@ -113,12 +121,13 @@ void KillPointField::revealKillPoint()
 }
 
 /// A kill and a power cut always have a kill point, so that the run contains the crash that the control names.
-void KillPointField::chooseCrash(Crash crash)
+void KillPointField::chooseFault(Segment segment)
 {
-    m_settings.edit([this, crash](Experiment &experiment) {
+    m_settings.edit([this, segment](Experiment &experiment) {
         FaultPlace &place = experiment.fault.place;
-        experiment.fault.setCutsPower(crash == PowerCut);
-        if (crash == None) {
+        experiment.fault.setCutsPower(segment == PowerCut);
+        experiment.fault.losesReply = segment == LostReply;
+        if (segment == None || segment == LostReply) {
             place = {};
         } else if (!place) {
             const bool fits = m_lastWithCrash.design == experiment.design &&
@@ -134,7 +143,8 @@ void KillPointField::showOutcomes()
     const KillPointResults shown = m_outcomes.shown();
     QList<KillPointList::Result> results;
     int predicted = 0, correct = 0;
-    if (m_outcomes.visibility() == Shown) {
+    const bool showsOutcomes = m_outcomes.visibility() == Shown && m_shownSegment != LostReply;
+    if (showsOutcomes) {
         const QHash<int, Judgement> ofSteps = shown.ofSteps(), ofRelay = shown.ofRelay();
         const int own = shown.design().killPointCount();
         for (int point = 0; point < shown.cases.size(); ++point) {
@@ -152,13 +162,13 @@ void KillPointField::showOutcomes()
         revealKillPoint();
 
     const QString caption = predicted > 0 ? tr("you were right at %1 of %2").arg(correct).arg(predicted) : captionOf(shown);
-    m_caption->setText(m_outcomes.visibility() == Shown ? caption : QString());
+    m_caption->setText(showsOutcomes ? caption : QString());
 }
 
 QString KillPointField::captionOf(const KillPointResults &shown) const
 {
     const bool cutsPower = m_settings.current().fault.cutsPower();
-    if (!m_hasCrash && !cutsPower)
+    if (m_shownSegment == None && !cutsPower)
         return tr("outcome if killed there");
     if (shown.harmsWithoutKill())
         return cutsPower ? tr("harm occurs even without the cut") : tr("harm occurs even without the kill");
@@ -178,14 +188,15 @@ void KillPointField::askForPrediction(int point)
 
 void KillPointField::retranslate()
 {
-    m_title->setText(tr("Kill point"));
+    m_title->setText(tr("Fault"));
     m_boxNote->setText(tr("a box is one commit"));
-    m_crash->setAccessibleName(tr("Failure"));
-    m_crash->setSegment(Kill, tr("Kill"), tr("At the kill point, kill the worker. The machine keeps running."));
-    m_crash->setSegment(PowerCut, tr("Power cut"),
+    m_fault->setAccessibleName(m_title->text());
+    m_fault->setSegment(Kill, tr("Kill"), tr("At the kill point, kill the worker. The machine keeps running."));
+    m_fault->setSegment(LostReply, tr("Lost reply"), tr("The worker finishes, but its reply never reaches the client."));
+    m_fault->setSegment(PowerCut, tr("Power cut"),
                         tr("At the kill point, simulate a power cut: every worker dies, and unsynced writes may be lost. "
                            "The run uses a temporary copy of the lab file."));
-    m_crash->setSegment(None, tr("None"), tr("Run without a kill point"));
+    m_fault->setSegment(None, tr("None"), tr("Run without a fault"));
     showOutcomes();
 }
 

@@ -16,14 +16,14 @@ struct KillPointResults;
 class SegmentedControl;
 class TargetButton;
 
-/// Chooses the crash: a kill, a power cut or none, its kill point, and the attempts that it hits.
+/// Chooses the fault: a kill, a lost reply, a power cut or none, its kill point, and the attempts that it hits.
 class KillPointField : public QWidget
 {
     Q_OBJECT
 
 public:
     /// In the order of the segments.
-    enum Crash { Kill, PowerCut, None };
+    enum Segment { Kill, LostReply, PowerCut, None };
 
     /// Both arguments must outlive it.
     KillPointField(ExperimentModel &settings, KillPointOutcomes &outcomes);
@@ -35,7 +35,7 @@ private:
     void showSettings();
     void showOutcomes();
     void revealKillPoint();
-    void chooseCrash(Crash crash);
+    void chooseFault(Segment segment);
     QString captionOf(const KillPointResults &shown) const;
     void askForPrediction(int point);
     void retranslate();
@@ -43,13 +43,13 @@ private:
     ExperimentModel &m_settings;
     KillPointOutcomes &m_outcomes;
     QLabel *m_title, *m_boxNote, *m_caption;
-    SegmentedControl *m_crash;
+    SegmentedControl *m_fault;
     KillPointList *m_list;
     QScrollArea *m_scroll;
     TargetButton *m_target;
-    Experiment m_lastWithCrash; ///< Its kill point returns when the user leaves "None".
+    Experiment m_lastWithCrash; ///< Its kill point returns when the user chooses a crash again.
     int m_firstHarmfulPoint = -1;
-    bool m_hasCrash = true;
+    Segment m_shownSegment = Kill;
 };
 
 } // namespace retrylab

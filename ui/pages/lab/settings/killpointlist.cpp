@@ -39,6 +39,13 @@ void KillPointList::showList()
 {
     if (m_design.steps.isEmpty()) // There is no experiment yet.
         return;
+    if (m_fault.losesReply && !m_fault.place) {
+        setList(stepListWithLostReply(m_design), -1);
+        setAccessibleName(tr("Steps"));
+        setAccessibleDescription({});
+        setWhatsThis({});
+        return;
+    }
     StepList list = stepListWithKillPoints(m_design, m_fault);
     int number = 0;
     for (StepList::Section &section : list.sections) {

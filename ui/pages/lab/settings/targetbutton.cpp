@@ -22,7 +22,7 @@ TargetButton::TargetButton()
 void TargetButton::setExperiment(const Experiment &experiment)
 {
     m_experiment = experiment;
-    setVisible(experiment.fault.place && experiment.plannedRequests() > 1);
+    setVisible(experiment.fault.isSet() && experiment.plannedRequests() > 1);
     retranslate();
 }
 
@@ -43,7 +43,7 @@ void TargetButton::fillMenu()
         text[0] = text[0].toUpper();
         connect(add(name, text, target == current), &QAction::triggered, this, [this, target] { Q_EMIT picked(target); });
     };
-    if (m_experiment.isTraffic()) {
+    if (m_experiment.isTraffic() && m_experiment.fault.place) {
         connect(add(QStringLiteral("anywhere"), tr("At any kill point"), m_experiment.fault.place.isAnywhere()),
                 &QAction::triggered, this, &TargetButton::anywherePicked);
         menu()->addSeparator();
@@ -78,9 +78,12 @@ void TargetButton::retranslate()
     const QString target = targetText(m_experiment);
     setText((m_experiment.fault.place.isAnywhere() ? tr("%1, anywhere") : tr("Target: %1")).arg(target));
     setAccessibleName(tr("Target: %1").arg(target));
-    setToolTip(accessibleName() + u'\n' +
-               (m_experiment.fault.cutsPower() ? tr("The power is cut once, when a target reaches the kill point.")
-                                               : tr("A target is killed if it reaches the kill point.")));
+    QString effect = tr("A target is killed if it reaches the kill point.");
+    if (!m_experiment.fault.place)
+        effect = tr("A target’s reply is lost.");
+    else if (m_experiment.fault.cutsPower())
+        effect = tr("The power is cut once, when a target reaches the kill point.");
+    setToolTip(accessibleName() + u'\n' + effect);
 }
 
 void TargetButton::changeEvent(QEvent *event)

@@ -27,11 +27,13 @@ void ExperimentModel::edit(const std::function<void(Experiment &)> &change)
     Experiment next = m_current;
     change(next);
     next.cutOutcome = 0;
+    if (next.fault.place || !next.fault.losesReply) // A saved run can combine faults, but the controls choose one.
+        next.fault = next.fault.crashAt(next.fault.place);
     if (next.fault.target == m_current.fault.target && m_current.fault.target == defaultTarget(m_current))
         next.fault.target = defaultTarget(next);
     // A schedule names particular workers and steps, so it is only valid while these stay the same.
     const auto shape = [](const Experiment &e) {
-        return std::tie(e.design, e.retryDesign, e.clients, e.workers, e.sharedRequest, e.fault.place);
+        return std::tie(e.design, e.retryDesign, e.clients, e.workers, e.sharedRequest, e.fault.place, e.fault.losesReply);
     };
     if (!next.schedule.isEmpty() && shape(next) != shape(m_current))
         next.forgetSchedule();

@@ -38,7 +38,6 @@ Experiment settingsOfCases(const Experiment &settings)
     setClients(base, 1, ClientMode::DifferentRequests);
     base.requestsEach = 1;
     base.fault.target = {};
-    base.askAgain = true;
     return base;
 }
 

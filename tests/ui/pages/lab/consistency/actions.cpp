@@ -51,6 +51,7 @@ const QList<ActionKind> &actionKinds()
             {35, "killPoint", upTo(9)},
             {20, "relayKillPoint", upTo(4)},
             {12, "noKillPoint"},
+            {12, "loseReply"},
             {20, "cutPower"},
             {8, "killProcess"},
             {22, "synchronous", {"0", "0", "1", "1", "2", "3"}},

@@ -83,7 +83,7 @@ bool PageDriver::dispatch(const QString &name, const QString &value)
         return playFailureUnder(FaultClass::Race);
     if (name == "whatIf" && !m_window->isFullScreen())
         return false;
-    if (const auto segment = QStringList{"killProcess", "cutPower", "noKillPoint"}.indexOf(name); segment >= 0)
+    if (const auto segment = QStringList{"killProcess", "loseReply", "cutPower", "noKillPoint"}.indexOf(name); segment >= 0)
         return setField("failure", QString::number(segment));
     if (name == "nextStep" || name == "waitForResults")
         waitUntil([this] { return !m_window->view().awaitsResults(); });
