@@ -20,7 +20,8 @@ Result<FaultTarget> killTargetOf(const Invocation &call, const Experiment &traff
     if (hasRate && hasRequest)
         return badArgument(CommandLineText::tr("--kill-rate and --kill-request cannot be used together"));
     if ((hasRate || hasRequest) && !traffic.fault.isSet())
-        return badArgument(CommandLineText::tr("--%1 requires --kill POINT or --lost-reply").arg(hasRate ? u"kill-rate" : u"kill-request"));
+        return badArgument(
+            CommandLineText::tr("--%1 requires --kill POINT or --lost-reply").arg(hasRate ? u"kill-rate" : u"kill-request"));
     if (hasRequest)
         return FaultTarget::onlyRequest(call.integer(u"kill-request"));
     if (!hasRate)

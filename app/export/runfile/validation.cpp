@@ -135,8 +135,7 @@ bool isValid(const TrafficSummary &baseline)
     const QList<qint64> counts{score.kills, score.lostReplies, score.retries, score.gaveUp, score.deletedRecords, score.fsyncs};
     return isValid(baseline.experiment) && baseline.experiment.isTraffic() &&
            baseline.cells.size() <= limits::trafficRequests.high &&
-           std::ranges::all_of(baseline.times.first + baseline.times.retries, isTime) &&
-           std::ranges::all_of(counts, isCount);
+           std::ranges::all_of(baseline.times.first + baseline.times.retries, isTime) && std::ranges::all_of(counts, isCount);
 }
 
 bool EventChecker::accept(const Event &event)

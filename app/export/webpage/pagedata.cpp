@@ -320,7 +320,8 @@ std::optional<Headline> summaryOf(const QList<SavedRun> &runs)
     if (!results.isWhole())
         return std::nullopt;
     // The file has no run without a kill, which would show whether another fault does the same harm.
-    if (!results.fatal().isEmpty() && (base.fault.losesReply || !otherFaults(base).isEmpty() || isAlwaysIncomplete(base.design))) {
+    if (!results.fatal().isEmpty() &&
+        (base.fault.losesReply || !otherFaults(base).isEmpty() || isAlwaysIncomplete(base.design))) {
         return Headline{Headline::Kind::KillPointResults,
                         WebPageText::tr("Harm in %1 of %2 runs.").arg(results.fatal().size()).arg(results.cases.size()),
                         raceCaveat(base), results.outcomes[results.fatal().constFirst()].judgement()};

@@ -64,7 +64,8 @@ private Q_SLOTS:
         const QJsonObject traffic = firstRow("run traffic effect-only --requests 10 --kill-request 4");
         QCOMPARE(traffic["lost_replies"].toInt(), 1);
         QCOMPARE(traffic["duplicate"].toInt(), 1);
-        for (const char *command : {"check effect-only --kill 1", "check effect-only --inside insert-job", "window --power-cut"}) {
+        for (const char *command :
+             {"check effect-only --kill 1", "check effect-only --inside insert-job", "window --power-cut"}) {
             const Ended ended = retrylabRun(words(command) + QStringList{"--lost-reply"});
             QCOMPARE(ended.code, 2);
             QVERIFY2(ended.err.contains("--lost-reply"), qPrintable(ended.err));

@@ -80,11 +80,12 @@ private:
             {upTo(Journal::Wal), upTo(Synchronous::Extra), count()},
             flag(),
             {{number(), request()}},
-            flag(),
             count(),
             {},
-            {flag(), {upTo(FollowUp::DeleteRecords)}}};
-        e.fault.target = {upTo(FaultTarget::Kind::Share), between(1, 3), count()};
+            {{upTo(FollowUp::DeleteRecords)}}};
+        e.fault.target = {upTo(FaultTarget::Kind::FirstOfEachClient), between(1, 3), count()};
+        e.fault.losesReply = flag();
+        e.fault.killLosesReply = flag();
         if (e.policy.retryAs == RetryAs::OtherOrder)
             e.request.payload = R"({"a":1,"b":2})";
         for (int i = count(); i > 0; --i) {

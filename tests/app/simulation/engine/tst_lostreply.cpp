@@ -74,7 +74,8 @@ private Q_SLOTS:
 
     void aRunWithoutALossTestsNothing()
     {
-        const Timeline run = LabTest().run(withLostReply(u"effect-only", 2, ClientMode::DifferentRequests, FaultTarget::share(0)));
+        const Timeline run = LabTest().run(
+            withLostReply(u"effect-only", 2, ClientMode::DifferentRequests, FaultTarget::share(0)));
         QCOMPARE(missedFaultOf(run.latest()), MissedFault::LostReply);
         QCOMPARE(reasonOf(run.latest()).kind, RunReason::Kind::FaultMissed);
     }
