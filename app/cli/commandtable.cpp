@@ -747,7 +747,7 @@ QList<CommandSpec> figureRows(const CommonOptions &common)
          u"PARTS"_s,
          CommandLineText::tr("Parts to include, separated by commas."),
          {},
-         u"fates periods rail timeline tables layers matrix why schedule endings grid levels commit"_s.split(u' ')},
+         u"fates periods rail diagram timeline tables layers matrix why schedule endings grid levels commit"_s.split(u' ')},
         {u"title"_s, Type::Text, u"TEXT"_s, CommandLineText::tr("The title; may be empty.")},
         {u"caption"_s, Type::Text, u"TEXT"_s, CommandLineText::tr("The caption; may be empty.")},
         common.unmasked};

@@ -105,7 +105,8 @@ DiagramProcess liveProcess(const DiagramSource &source, int worker)
                            .state = ProcessState::Idle,
                            .holdsLock = status.txn == protocol::TxnState::Write,
                            .name = processName(run, worker, status.relay),
-                           .status = TimelineText::tr("idle")};
+                           .status = TimelineText::tr("idle"),
+                           .pid = status.pid == worker + 1 ? 0 : status.pid};
     const Event *latest = latestStepOf(source, worker);
     if (!latest)
         return process;
@@ -193,7 +194,7 @@ DiagramFile fileOf(const DiagramSource &source)
     if (now.hasOutbox())
         file.lines << TimelineText::tr("%1 unsent").arg(now.unsent().size());
     for (const Event &event : recentEvents(source)) {
-        if (event.kind == EventKind::StepDone && event.changes && !event.changes->rows.isEmpty())
+        if (event.kind == EventKind::StepDone && !event.relay && event.changes && !event.changes->rows.isEmpty())
             file.writer = event.worker;
     }
     return file;

@@ -54,6 +54,7 @@ struct DiagramProcess
     QString result = {};   ///< Of that step, or where it died.
     QString request = {};  ///< Only if the run has several.
     QString nextStep = {}; ///< Empty unless it has announced one.
+    qint64 pid = 0;        ///< 0 in a masked run.
     QList<DiagramRow> uncommitted = {}, rolledBack = {};
 };
 
@@ -64,7 +65,7 @@ struct DiagramFile
     qsizetype messages = 0; ///< In the outbox, sent or not.
     QStringList lines = {};
     QString note = {};
-    int writer = -1; ///< The process that changed it last, if that was recent.
+    int writer = -1; ///< The worker that last added a row, if that was recent.
 };
 
 struct DiagramService

@@ -1,13 +1,10 @@
 #include "model/history/safety.h"
-#include "pages/lab/bars/deliverybar.h"
 #include "pages/lab/labview.h"
+#include "ui/views/timeline/diagramreader.h"
 #include "ui/window/showntrace.h"
 #include "ui/window/windowtest.h"
 
-#include <QComboBox>
-#include <QLabel>
 #include <QPushButton>
-#include <QScrollBar>
 
 using namespace retrylab;
 
@@ -19,6 +16,9 @@ class TestDelivery : public QObject, private WindowTest
     QString headline() const { return label("headlineText"); }
     TraceView &trace() const { return showntrace::view(m_window->view()); }
     QString currentRow() const { return showntrace::currentRow(m_window->view()); }
+    DiagramReader diagram() const { return DiagramReader(m_window->view().findChild<TimelineView *>()); }
+    bool offers(const char *action) const { return diagram().offers(DiagramReader::inFlight(action)); }
+    void act(const char *action) const { QVERIFY2(diagram().choose(DiagramReader::inFlight(action)), action); }
     void run()
     {
         fullSpeed();
@@ -43,12 +43,11 @@ class TestDelivery : public QObject, private WindowTest
     /// Back to a moment at which a message of this kind is on its way.
     void goBackTo(bool isReply)
     {
+        diagram().unfold();
         for (int i = 0; i < 100; ++i) {
-            if (const QWidget *lose = find<QPushButton>("loseMessage"); lose->isVisible()) {
-                const QString what = lose->parentWidget()->findChild<QLabel *>()->text();
-                if (what.contains(isReply ? QStringLiteral("Reply") : QStringLiteral("Request")))
-                    return;
-            }
+            const QList<DiagramAction> drops = diagram().actions(DiagramReader::inFlight("Drop"));
+            if (!drops.isEmpty() && drops[0].choice.ofReply == isReply)
+                return;
             QVERIFY(m_window->view().presenter().stepBack());
         }
         QFAIL("none is on its way");
@@ -64,10 +63,9 @@ private Q_SLOTS:
         open();
         chooseDesign(u"one-commit");
         run();
-        QVERIFY(!find<QPushButton>("loseMessage")->isVisible());
-        trace().verticalScrollBar()->triggerAction(QAbstractSlider::SliderToMaximum);
-        QTest::mouseClick(trace().viewport(), Qt::LeftButton, {}, trace().rowRect(trace().itemCount() - 1).center().toPoint());
-        click<QPushButton>("loseMessage");
+        diagram().unfold();
+        QVERIFY(!offers("Drop")); // Nothing is in flight, but the reply that has arrived can be dropped after all.
+        QVERIFY(diagram().choose([](const DiagramAction &action) { return action.is(Choice::Kind::Loss) && action.choice.ofReply; }));
         QTRY_COMPARE(currentRow(), "worker 2: NEW: job 1, reply lost");
         press("run");
         settle();
@@ -75,21 +73,20 @@ private Q_SLOTS:
         QCOMPARE(now().clients()[0].tryNo, 3); // The first server had died.
     }
 
-    /// The arrow keys lead to a message, Tab to what can become of it.
     void byKeysAlone()
     {
         open();
         chooseDesign(u"one-commit");
         run();
-        trace().setFocus();
-        const auto *lose = find<QPushButton>("loseMessage");
-        QTest::keyClick(&trace(), Qt::Key_Home);
-        for (int i = 0; i < 100 && !currentRow().contains("NEW"); ++i)
-            QTest::keyClick(&trace(), Qt::Key_Down);
-        for (int i = 0; i < 100 && !lose->hasFocus(); ++i)
-            QTest::keyClick(QApplication::focusWidget(), Qt::Key_Tab);
-        QVERIFY(lose->hasFocus() && lose->accessibleDescription().contains("Reply"));
-        QTest::keyClick(QApplication::focusWidget(), Qt::Key_Space);
+        DiagramView &view = diagram().view();
+        for (int i = 0; i < 100 && !view.hasFocus(); ++i)
+            QTest::keyClick(m_window->focusWidget() ? m_window->focusWidget() : m_window.get(), Qt::Key_Tab);
+        QCOMPARE(view.itemText(0).section(u':', 0, 0), "Unfold the diagram");
+        QTest::keyClick(&view, Qt::Key_Return);
+        for (int i = 0; i < 20 && !diagram().view().itemText(view.currentItem()).startsWith("reply to client"); ++i)
+            QTest::keyClick(&view, Qt::Key_Right);
+        QTest::keyClick(&view, Qt::Key_Return);
+        QVERIFY(diagram().chooseInMenu("Drop"));
         QTRY_COMPARE(currentRow(), "worker 2: NEW: job 1, reply lost");
     }
 
@@ -100,20 +97,20 @@ private Q_SLOTS:
         chooseDesign(u"one-commit");
         run();
         goBackTo(false);
-        click<QPushButton>("holdMessage");
+        act("Delay");
         QTRY_COMPARE(currentRow(), "client: request-7, attempt 2, delayed in the network");
-        QVERIFY(!find<QPushButton>("holdMessage")->isEnabled());
+        QVERIFY(!offers("Delay"));
         press("run");
         settle();
         QCOMPARE(now().counts(), (Counts{1, 1}));
-        QTRY_VERIFY(find<QPushButton>("letMessageArrive")->isVisible());
-        click<QPushButton>("letMessageArrive");
+        QTRY_VERIFY(offers("Deliver"));
+        act("Deliver");
         QTRY_VERIFY2(currentRow().startsWith("client: request-7, attempt 2, reaches worker"), qPrintable(currentRow()));
         QVERIFY(trace().itemText(trace().currentItem() - 1).endsWith("NEW: job 1"));
         press("run");
         settle();
         QCOMPARE(countsByShell(file()), "1,1");
-        QVERIFY(!find<QPushButton>("letMessageArrive")->isVisible());
+        QVERIFY(!offers("Deliver"));
     }
 
     void theFixMeetsTheDuplicatedRequest()
@@ -121,8 +118,7 @@ private Q_SLOTS:
         runWithoutKill(u"effect-first");
         QCOMPARE(judgementOf(now()).qualifier, Qualifier::NoFault);
         goBackTo(false);
-        click<QPushButton>("doubleMessage");
-        QTRY_COMPARE(find<QComboBox>("whichMessage")->count(), 2);
+        act("Duplicate");
         run();
         QTRY_COMPARE(nextStep(), "Fix: effect and record in one COMMIT");
         click<QPushButton>("nextStep");
@@ -137,7 +133,7 @@ private Q_SLOTS:
         openWindow({1366, 768});
         run();
         rewindToFirstRequest();
-        click<QPushButton>("loseMessage");
+        act("Drop");
         QTRY_COMPARE(currentRow(), "client: request-7, lost in the network");
         run();
         QCOMPARE(headline(), "Not tested.");
@@ -148,30 +144,15 @@ private Q_SLOTS:
     {
         runWithoutKill(u"effect-only");
         goBackTo(false);
-        click<QPushButton>("holdMessage");
+        act("Delay");
         QTRY_COMPARE(currentRow(), "client: request-7, delayed in the network");
         run();
         QVERIFY2(headlineDetail().contains("A message is still delayed"), qPrintable(headlineDetail()));
-        QTRY_VERIFY(find<QPushButton>("letMessageArrive")->isVisible());
-        click<QPushButton>("letMessageArrive");
+        QTRY_VERIFY(offers("Deliver"));
+        act("Deliver");
         QTRY_VERIFY(!headlineDetail().contains("still delayed"));
         run();
         QCOMPARE(now().verdict(), Verdict::Duplicate);
-    }
-
-    /// Otherwise it would take the tables' room in a small window.
-    void theBarShrinksAgainAfterAPresentation()
-    {
-        DeliveryBar presented, fresh;
-        QFont large = fresh.font();
-        large.setPixelSize(30);
-        presented.setFont(large);
-        for (DeliveryBar *bar : {&presented, &fresh}) {
-            bar->setMessages(QList<Moment::OnItsWay>(2), false);
-            QVERIFY(QTest::qWaitForWindowExposed(bar));
-        }
-        presented.setFont(fresh.font());
-        QCOMPARE(presented.minimumSizeHint().width(), fresh.minimumSizeHint().width());
     }
 
     void aRequestIsDoubled()
@@ -180,8 +161,7 @@ private Q_SLOTS:
         chooseDesign(u"effect-only");
         run();
         goBackTo(false);
-        click<QPushButton>("doubleMessage");
-        QTRY_COMPARE(find<QComboBox>("whichMessage")->count(), 2);
+        act("Duplicate");
         press("run");
         settle();
         QCOMPARE(headline(), "1 request, 3 jobs: done 3 times."); // One by the server that had died.

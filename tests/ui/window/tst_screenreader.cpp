@@ -422,7 +422,7 @@ private Q_SLOTS:
         settle();
         Ear::s_hear = hear;
         QVERIFY(counts.value("QSliderrewind") > 0);
-        QVERIFY2(counts.value("QComboBoxwhichMessage") + counts.value("retrylab::OverviewView") < 10,
+        QVERIFY2(counts.value("retrylab::DiagramView") + counts.value("retrylab::OverviewView") < 10,
                  "unchanged widgets send events");
         constexpr int eventsOfStartAndEnd = 80;
         QVERIFY(std::accumulate(counts.cbegin(), counts.cend(), 0) <= 5 * updates + eventsOfStartAndEnd);

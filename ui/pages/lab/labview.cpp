@@ -123,8 +123,9 @@ void LabView::connectSession()
             return;
         const Moment &run = m_playback.live().latest();
         const bool isAtKillPoint = run.kill() && !run.kill()->byHand;
-        if (isAtKillPoint && m_columns.setup->isVisible() && m_outcomes.showsOutcomeOf(run.experiment()))
-            Q_EMIT m_predictions.continueLive(); // The answer is on the screen.
+        const bool showsAnswer = isAtKillPoint && m_columns.setup->isVisible() && m_outcomes.showsOutcomeOf(run.experiment());
+        if (showsAnswer || isServerCovered()) // A question would reveal what has happened under the cover.
+            Q_EMIT m_predictions.continueLive();
         else
             m_predictions.askAboutLiveRun();
     });

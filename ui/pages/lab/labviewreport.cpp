@@ -86,8 +86,6 @@ void LabView::showHeadline()
     if (isServerCovered()) {
         bar.setNextStep({}, {});
         bar.setLink({});
-        if (m_report.question)
-            return bar.ask(*m_report.question, !m_predictions.blocksRun(), {});
         return bar.showHeadline({.text = tr("What does the client know?"), .detail = {}}, {});
     }
     const QString aside = asideText(m_report, m_playback.timeline().latest());

@@ -67,6 +67,23 @@ Tone processTone(const DiagramProcess &process)
     return process.holdsLock ? Tone::Transaction : Tone::Plain;
 }
 
+QString pidText(const DiagramProcess &process)
+{
+    return process.pid > 0 ? u"PID %1"_s.arg(process.pid) : QString();
+}
+
+/// From the longest to the shortest.
+QStringList titlesOf(const DiagramProcess &process)
+{
+    if (process.name.isEmpty())
+        return {};
+    QStringList titles{joinedParts({process.name, process.request, pidText(process)}, u" · "),
+                       joinedParts({process.name, process.request}, u" · "), process.name};
+    if (process.worker >= 0)
+        titles << QString::number(process.worker + 1);
+    return titles;
+}
+
 QString describeProcess(const DiagramProcess &process)
 {
     QStringList parts{process.request, process.status, process.result};
@@ -78,6 +95,7 @@ QString describeProcess(const DiagramProcess &process)
         parts << TimelineText::tr("%1: %2").arg(rowName(row), TimelineText::tr("rolled back"));
     if (!process.nextStep.isEmpty())
         parts << TimelineText::tr("next: %1").arg(process.nextStep);
+    parts << pidText(process);
     return joinedParts(parts);
 }
 
@@ -141,7 +159,7 @@ private:
             addControl(DiagramAction::Kind::Cover, TimelineText::tr("Cover"), TimelineText::tr("Cover the server"), heading);
         const QString title = isOff ? u"✕ "_s + TimelineText::tr("the server lost power") : TimelineText::tr("server");
         m_canvas.addText({title, isOff ? Tone::Bad : Tone::Dim}, heading);
-        const qreal gutter = m_em * (m_diagram.clients.size() > 1 ? 1.2 : 0.6);
+        const qreal gutter = m_em * (m_diagram.clients.size() > 2 ? 1.8 : 0.6);
         const QRectF inside = frame.adjusted(gutter, heading.height(), -1.5 * m_gap, -m_gap);
         if (isCovered)
             m_canvas.addText({u"?"_s, Tone::Dim, true, 4}, inside, Qt::AlignHCenter);
@@ -190,11 +208,16 @@ private:
         for (qsizetype i = 0; i < m_diagram.workers.size(); ++i) {
             const DiagramProcess &worker = m_diagram.workers[i];
             const QRectF box = boxIn(workers, i, m_diagram.workers.size());
+            m_boxes.insert(worker.worker, box);
             addProcess(worker, box);
             addAccess(worker, box);
         }
-        for (qsizetype i = 0; i < m_diagram.relays.size(); ++i)
-            addProcess(m_diagram.relays[i], boxIn(relays, i, m_diagram.relays.size()));
+        for (qsizetype i = 0; i < m_diagram.relays.size(); ++i) {
+            const QRectF box = boxIn(relays, i, m_diagram.relays.size());
+            m_boxes.insert(m_diagram.relays[i].worker, box);
+            addProcess(m_diagram.relays[i], box);
+        }
+        m_boxes.remove(-1); // Places where nothing has started.
         if (hasRelays)
             addLine({m_file.center().x(), m_file.bottom(), m_file.center().x(), relays.top()}, Tone::Dim);
         addServices(services, workers.right() + m_em / 2);
@@ -210,22 +233,21 @@ private:
         const QList<DiagramAction> actions = actionsOf(process, m_options.offers);
         const bool canStep = !actions.isEmpty() && actions[0].is(Choice::Kind::Step);
         const bool killsOnClick = !actions.isEmpty() && actions[0].is(Choice::Kind::Kill) && !m_options.offers.isStepping;
-        if (!process.name.isEmpty())
-            m_canvas.addTarget({box, process.name, describeProcess(process), actions, canStep || killsOnClick ? 0 : -1});
-        m_boxes.insert(process.worker, box);
+        m_canvas.addTarget({box, process.name, describeProcess(process), actions, canStep || killsOnClick ? 0 : -1});
 
         DiagramCard card{.rect = box,
                          .tone = processTone(process),
+                         .titles = titlesOf(process),
                          .status = process.status,
                          .note = process.result,
                          .rows = process.uncommitted.isEmpty() ? process.rolledBack : process.uncommitted,
                          .areRowsStruck = process.uncommitted.isEmpty(),
                          .hasPadlock = process.holdsLock};
-        if (!process.name.isEmpty())
-            card.titles = {joinedParts({process.name, process.request}, u" · "), process.name};
         if (canStep && m_options.showsControls && !process.nextStep.isEmpty()) {
             card.note = process.state == ProcessState::Blocked ? QString() : joinedParts({process.status, process.result}, u": ");
-            card.status = TimelineText::tr("next: %1").arg(process.nextStep);
+            const QString next = TimelineText::tr("next: %1").arg(process.nextStep);
+            const bool isNarrow = m_canvas.font().width(next, Tone::Bad) * 0.8 > box.width() - m_em;
+            card.status = isNarrow ? u"▸ "_s + process.nextStep : next;
         }
         if (m_options.showsControls) {
             card.buttons = actions;
@@ -250,8 +272,7 @@ private:
     void addFile()
     {
         const DiagramFile &file = m_diagram.file;
-        if (!file.name.isEmpty())
-            m_canvas.addTarget({m_file, file.name, joinedParts(file.lines)});
+        m_canvas.addTarget({m_file, file.name, joinedParts(file.lines + QStringList{file.note})});
         m_canvas.add({.kind = SceneShape::Kind::Cylinder, .rect = m_file});
         QRectF area = m_file.adjusted(m_gap, m_em * SceneShape::cylinderLid, -m_gap, -m_gap);
         if (!file.note.isEmpty()) {
@@ -325,10 +346,13 @@ private:
                          .note = client.note,
                          .isSelected = hasOthers && client.number == m_options.selectedClient,
                          .isLink = hasOthers && m_options.showsControls};
-        if (!client.name.isEmpty()) {
+        const bool isOfRun = !client.name.isEmpty();
+        if (isOfRun)
             card.titles << client.name;
-            m_canvas.addTarget({box, client.name, joinedParts({client.status, client.note}), actionsOf(client, m_options.offers), 0});
-        }
+        if (hasOthers)
+            card.titles << QString::number(client.number + 1);
+        m_canvas.addTarget({box, client.name, joinedParts({client.status, client.note}),
+                            isOfRun ? actionsOf(client, m_options.offers) : QList<DiagramAction>(), 0});
         m_canvas.addCard(card);
     }
 
@@ -340,12 +364,15 @@ private:
             return;
         const DiagramFile &before = m_options.before->file;
         const QRectF writer = m_boxes[file.writer];
-        QPointF from(writer.left() + 2 * m_em, writer.bottom() - m_em);
+        const QLineF way(QPointF(writer.center().x(), writer.bottom() - m_em), m_file.center());
+        QPointF place = way.pointAt(m_options.progress);
         for (const auto &[row, isNew] : {std::pair(DiagramRow::Job, file.counts.jobs > before.counts.jobs),
                                          std::pair(DiagramRow::Record, file.counts.records > before.counts.records),
                                          std::pair(DiagramRow::Message, file.messages > before.messages)}) {
-            if (isNew)
-                from.rx() += m_canvas.add(m_canvas.chip(row, QLineF(from, m_file.center()).pointAt(m_options.progress))).rect.width();
+            if (!isNew)
+                continue;
+            m_canvas.add(m_canvas.chip(row, place));
+            place.ry() -= m_em;
         }
     }
 

@@ -8,7 +8,6 @@
 #include <QMenu>
 #include <QPainter>
 #include <QToolTip>
-#include <QTextDocument>
 #include <QtMath>
 
 using namespace Qt::StringLiterals;
@@ -115,7 +114,9 @@ QList<DiagramTarget> DiagramView::items() const
 QString DiagramView::itemText(int item) const
 {
     const DiagramTarget target = items().value(item);
-    return target.description.isEmpty() ? target.name : TimelineText::tr("%1: %2").arg(target.name, target.description);
+    if (target.name.isEmpty() || target.description.isEmpty())
+        return target.name + target.description;
+    return TimelineText::tr("%1: %2").arg(target.name, target.description);
 }
 
 void DiagramView::paintEvent(QPaintEvent *)
@@ -220,7 +221,7 @@ bool DiagramView::event(QEvent *event)
         const auto *help = static_cast<QHelpEvent *>(event);
         const DiagramTarget target = targetAt(help->pos());
         const QString text = target.isButton ? QString() : (target.name + u'\n' + target.description).trimmed();
-        QToolTip::showText(help->globalPos(), text.isEmpty() ? text : Qt::convertFromPlainText(text), this);
+        QToolTip::showText(help->globalPos(), text, this);
         return true;
     }
     case QEvent::Leave: setPointer(std::nullopt); break;

@@ -68,6 +68,7 @@ RunTrace RunPicture::trace() const
 {
     TraceOptions options = traceOptions;
     options.request = tracedRequest();
+    options.client = selectedClient;
     return model->trace(lastKnownMoment(), options);
 }
 

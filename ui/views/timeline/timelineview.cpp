@@ -19,7 +19,7 @@ namespace {
 constexpr int kRefreshMs = 250;                      ///< Numbers that change more often cannot be read.
 constexpr int kFastRefreshMs = 100, kFastBatch = 40; ///< For runs that deliver this many events at a time.
 // In lines of text.
-constexpr qreal kLargeDiagramHeight = 14.7, kUsualDiagramWidth = 36, kLeastHeightForLargeDiagram = 11;
+constexpr qreal kLargeDiagramHeight = 14.7, kSimpleDiagramHeight = 11.5, kUsualDiagramWidth = 36, kLeastHeightForLargeDiagram = 11;
 constexpr qreal kMostDiagramShare = 0.56; ///< Of the view's height, if something stands below it.
 } // namespace
 
@@ -262,6 +262,7 @@ void TimelineView::refreshExpectation()
         model.update();
         const RunPicture expected{.model = &model,
                                   .selectedRequest = m_picture.selectedRequest,
+                                  .selectedClient = m_picture.selectedClient,
                                   .traceOptions = {.fileName = m_picture.traceOptions.fileName}};
         trace = expected.hasTrace() ? expected.trace() : RunTrace();
         m_picture.expectedRequest = expected.tracedRequest();
@@ -342,7 +343,8 @@ void TimelineView::refreshDiagram() const
                            .isPresented = m_picture.hidesLaterRows},
                           m_isAnimated);
     const qreal em = fontMetrics().height();
-    const qreal usual = kLargeDiagramHeight * em * std::max(1.0, width() / (kUsualDiagramWidth * em));
+    const bool isSimple = diagram.clients.size() == 1 && diagram.services.isEmpty();
+    const qreal usual = (isSimple ? kSimpleDiagramHeight : kLargeDiagramHeight) * em * std::max(1.0, width() / (kUsualDiagramWidth * em));
     const bool isAlone = m_isCovered || !hasRun || (m_picture.hidesLaterRows && position() <= 1);
     const qreal large = std::min(usual, contentsRect().height() * (isAlone ? 1 : kMostDiagramShare));
     m_diagram->setWantedHeight(m_diagram->isFolded() ? m_diagram->foldedHeight() : int(large));

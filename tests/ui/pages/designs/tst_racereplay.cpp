@@ -1,4 +1,5 @@
 #include "simulation/search/raceendings.h"
+#include "ui/views/timeline/diagramreader.h"
 #include "ui/views/trace/tracereader.h"
 #include "ui/window/windowtest.h"
 #include "views/run/runviewer.h"
@@ -60,7 +61,7 @@ private Q_SLOTS:
         const Experiment shown = m_window->view().experiment();
         QVERIFY(shown.sharedRequest && !shown.schedule.isEmpty());
         QCOMPARE(find<QSpinBox>("clients")->value(), 2);
-        QVERIFY(find<QLabel>("followedSchedule")->isVisible());
+        QVERIFY(find<QAbstractButton>("dropSchedule")->isVisible());
         if (bySteps) {
             stepUntilSettled();
             settle();
@@ -91,7 +92,7 @@ private Q_SLOTS:
             else
                 QTest::keyClicks(find<QLineEdit>("payload"), "x");
             QCOMPARE(hasSchedule(), what == "payload");
-            QCOMPARE(find<QLabel>("followedSchedule")->isVisible(), hasSchedule());
+            QCOMPARE(find<QAbstractButton>("dropSchedule")->isVisible(), hasSchedule());
         }
     }
 
@@ -104,11 +105,11 @@ private Q_SLOTS:
             QTRY_COMPARE(now().workers().value(worker).phase, WorkerStatus::Phase::AtStep);
         }
         const int other = m_window->view().experiment().schedule.constFirst().index == 0 ? 2 : 1;
-        const QByteArray button = "stepWorker" + QByteArray::number(other);
-        QTRY_VERIFY(find<QPushButton>(button.constData())->isVisible() && find<QPushButton>(button.constData())->isEnabled());
+        const DiagramReader diagram(m_window->view().findChild<TimelineView *>());
+        const DiagramReader::Filter stepOther = DiagramReader::on(Choice::Kind::Step, other - 1);
         for (int i = 0; i < 10 && now().workers()[other - 1].phase != WorkerStatus::Phase::Idle; ++i) {
             const int step = now().workers()[other - 1].step;
-            QTest::mouseClick(find<QPushButton>(button.constData()), Qt::LeftButton);
+            QVERIFY(diagram.choose(stepOther));
             QTRY_VERIFY(now().workers()[other - 1].step != step);
         }
         finishRun();

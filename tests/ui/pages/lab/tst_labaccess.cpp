@@ -86,7 +86,7 @@ private Q_SLOTS:
                 kinds, [&](const QString &kind) { return !QStringList(tips[kind].values()).filter(part).isEmpty(); });
         };
         for (const auto &[className, part] : {std::pair("TraceView", kPayload), std::pair("TraceView", "Process ID"),
-                                              std::pair("OverviewView", kPayload), std::pair("OverviewView", "killed before"),
+                                              std::pair("OverviewView", kPayload), std::pair("DiagramView", "killed"),
                                               std::pair("QTableView", kPayload), std::pair("Button", "Changed settings:\n")})
             QVERIFY2(hasTip(className, part), qPrintable(QString(className) + ": " + part));
         for (const QWidget *window : QApplication::topLevelWidgets()) {

@@ -1,6 +1,7 @@
 #include "export/lecture/scenario.h"
 #include "model/experiment/clientmode.h"
 #include "support/trafficcount.h"
+#include "ui/views/timeline/diagramreader.h"
 #include "ui/views/trace/tracereader.h"
 #include "ui/window/windowtest.h"
 #include "views/tables/rowsmodel.h"
@@ -22,6 +23,7 @@ class TestLiveTraffic : public QObject, WindowTest
 
     TimelineView &timeline() const { return *m_window->view().findChild<TimelineView *>(); }
     TraceReader trace() const { return TraceReader(&timeline()); }
+    DiagramReader diagram() const { return DiagramReader(&timeline()); }
     const Scene &scene() const { return timeline().overview().scene(); }
     QString sceneText() const { return scene().texts().join(u'\n'); }
     TrafficScore score() const { return scoreOf(now()); }
@@ -196,14 +198,12 @@ private Q_SLOTS:
         chooseClients(u"continuous");
         chooseNoFailure();
         startTraffic();
-        const auto isKillButton = [](const SceneShape &shape) { return shape.source.worker >= 0; };
-        QTRY_VERIFY(shapeWhere(isKillButton));
-        const auto button = shapeWhere(isKillButton);
-        QVERIFY(button);
-        const qint64 pid = now().workers()[button->source.worker].pid;
+        const DiagramReader::Filter killFirst = DiagramReader::on(Choice::Kind::Kill, 0);
+        QTRY_VERIFY(diagram().offers(killFirst));
+        const qint64 pid = now().workers()[0].pid;
         QVERIFY(processExists(pid));
-        QVERIFY(sceneText().contains(QString("PID %1").arg(pid)));
-        clickShape(button);
+        QVERIFY(diagram().spoken().contains(QString("PID %1").arg(pid)));
+        QVERIFY(diagram().choose(killFirst));
         QTRY_COMPARE(score().kills, 1);
         QVERIFY(!processExists(pid));
         QTRY_VERIFY(now().workers().size() > 3); // A replacement has started.
@@ -318,12 +318,12 @@ private Q_SLOTS:
         playUntil([](const Moment &moment) {
             return moment.workers().size() == 36 && !moment.workers().constFirst().ghostJobs.isEmpty();
         });
-        for (int worker = 0; worker < 36; ++worker) {
-            const auto target = shapeWhere([worker](const SceneShape &shape) { return shape.source.worker == worker; });
-            QVERIFY(target);
-            QCOMPARE(scene().shapeAt(target->rect.center() * scene().scale)->source.worker, worker);
-        }
-        QVERIFY2(sceneText().contains("write lock:\nworker 1\n") && sceneText().contains("emails: "), qPrintable(sceneText()));
+        for (int worker = 0; worker < 36; ++worker)
+            QVERIFY(diagram().offers(DiagramReader::on(Choice::Kind::Kill, worker)));
+        QVERIFY(diagram().diagram().workers[0].holdsLock && diagram().spoken().contains("email service: "));
+        const int hidden = diagram().diagram().otherWorkers.constLast().worker;
+        QVERIFY(diagram().choose(DiagramReader::on(Choice::Kind::Kill, hidden)));
+        QTRY_COMPARE(now().workers()[hidden].phase, WorkerStatus::Phase::Dead);
     }
 
     void aQueueDesignHasOneQueue()
@@ -331,9 +331,9 @@ private Q_SLOTS:
         chooseDesign(u"queue-done-last");
         chooseClients(u"continuous");
         playUntil([](const Moment &moment) { return moment.assessment().requestCount() == 6; });
-        QCOMPARE(scene().texts().count("Queue"), 1);
-        QVERIFY(!sceneText().contains(QRegularExpression("[Qq]ueue [0-9]")));
-        QVERIFY2(sceneText().contains(QRegularExpression("order-6: (queued|waiting)")), qPrintable(sceneText()));
+        const QString text = diagram().spoken();
+        QVERIFY2(text.contains("queue: waiting") && !text.contains(QRegularExpression("[Qq]ueue [0-9]")), qPrintable(text));
+        QVERIFY2(text.contains("order-6"), qPrintable(text));
     }
 
     void aJobWithoutItsRecordIsMarkedAtOnce()

@@ -1,11 +1,8 @@
 #include "pages/lab/labview.h"
-#include "pages/lab/bars/racebar.h"
+#include "ui/views/timeline/diagramreader.h"
 #include "ui/views/trace/tracereader.h"
 #include "ui/window/windowtest.h"
 
-#include <QApplication>
-#include <QMenu>
-#include <QPushButton>
 
 using namespace retrylab;
 
@@ -15,9 +12,10 @@ class TestRace : public QObject, private WindowTest
     Q_OBJECT
     using Phase = WorkerStatus::Phase;
 
-    QPushButton *button(int worker) const { return find<QPushButton>(qPrintable(QStringLiteral("stepWorker%1").arg(worker))); }
+    DiagramReader diagram() const { return DiagramReader(find<TimelineView>()); }
+    DiagramProcess box(int number) const { return diagram().diagram().workers.value(number - 1); }
     WorkerStatus worker(int number) const { return now().workers().value(number - 1); }
-    bool isReady(int number) const { return button(number) && button(number)->isVisible() && button(number)->isEnabled(); }
+    bool isReady(int number) const { return diagram().offers(DiagramReader::on(Choice::Kind::Step, number - 1)); }
 
     /// Two clients, paused, with both requests in the hands of workers.
     void begin(QStringView design)
@@ -29,13 +27,11 @@ class TestRace : public QObject, private WindowTest
         race.clients = 2;
         race.sharedRequest = true;
         m_window->view().setExperiment(race);
-        QVERIFY(find<RaceBar>()->isHidden());
         for (int i = 0; i < 2; ++i) {
             press("step");
             QTRY_COMPARE(worker(i + 1).phase, Phase::AtStep);
             QTRY_COMPARE(worker(i + 1).step, 0);
-            // From the first request on, also while nothing can be chosen yet.
-            QVERIFY(find<RaceBar>()->isVisible());
+            QTRY_VERIFY(isReady(i + 1));
         }
         QTRY_VERIFY(isReady(1) && isReady(2));
     }
@@ -55,7 +51,7 @@ class TestRace : public QObject, private WindowTest
         if (byKey)
             QTest::keyClick(m_window.get(), Qt::Key(Qt::Key_0 + number), Qt::AltModifier);
         else
-            QTest::mouseClick(button(number), Qt::LeftButton);
+            choose(Choice::Kind::Step, number);
         QTRY_VERIFY(m_window->session().timeline().events().size() > events && hasRested(number, before));
     }
     void stepToTheEnd(int number)
@@ -65,20 +61,10 @@ class TestRace : public QObject, private WindowTest
         QCOMPARE(worker(number).phase, Phase::Idle);
     }
     ReplyKind replyOf(int client) const { return now().clients().value(client - 1).reply.value_or(Reply()).kind; }
-    /// Clicks an entry of the menu that a click on the button opens. Newer Qt heeds only a mouse that has come some way since
-    /// then, so it has to know where that click was: it goes to the window, as a real one does.
-    void choose(const char *name, int entry)
+    void choose(Choice::Kind kind, int number)
     {
-        const auto *opens = find<QPushButton>(name);
-        QVERIFY2(opens && opens->isVisible(), name);
-        QMenu *menu = opens->menu();
-        // The choices arrive after the events that lead to them.
-        QTRY_VERIFY2(opens->isEnabled() && entry < menu->actions().size() && menu->actions().at(entry)->isEnabled(), name);
-        QTimer::singleShot(0, this, [menu, entry] {
-            QCOMPARE(QApplication::activePopupWidget(), menu);
-            QTest::mouseClick(menu, Qt::LeftButton, {}, menu->actionGeometry(menu->actions().at(entry)).center());
-        });
-        QTest::mouseClick(m_window->windowHandle(), Qt::LeftButton, {}, opens->mapTo(m_window.get(), opens->rect().center()));
+        QTRY_VERIFY(diagram().offers(DiagramReader::on(kind, number - 1))); // The choices arrive after their events.
+        QVERIFY(diagram().choose(DiagramReader::on(kind, number - 1)));
     }
     TraceReader trace() const { return TraceReader(find<TimelineView>()); }
 
@@ -93,33 +79,31 @@ private Q_SLOTS:
         begin(u"one-commit");
         m_window->activateWindow();
         QVERIFY(QTest::qWaitForWindowActive(m_window.get()));
-        QVERIFY(button(1)->text().contains(QStringLiteral("(%1)").arg(worker(1).pid)));
-        QVERIFY(button(1)->text().contains(QStringLiteral("BEGIN IMMEDIATE")));
+        QVERIFY(diagram().spoken().contains(QString("PID %1").arg(worker(1).pid)));
+        QCOMPARE(diagram().texts().filter("BEGIN IMMEDIATE").size(), 2);
         step(1);
         QCOMPARE(worker(1).txn, protocol::TxnState::Write);
-        QTRY_VERIFY(!button(1)->icon().isNull());
+        QVERIFY(box(1).holdsLock);
         const TraceRow begun = trace().rows().constLast();
         QCOMPARE(trace().currentText(), "worker 1: BEGIN IMMEDIATE");
         QCOMPARE(std::ranges::find(begun.bars, begun.lane, &TraceBar::lane)->below, TraceBar::State::InTransaction);
         step(2, true);
         QCOMPARE(worker(2).phase, Phase::Blocked);
-        QTRY_VERIFY(!button(2)->isEnabled());
-        QVERIFY(button(2)->isVisible() && button(2)->text().contains(QStringLiteral("waiting for the lock")));
+        QTRY_VERIFY(!isReady(2));
+        QVERIFY(diagram().texts().contains("waits for the lock"));
         QVERIFY2(trace().currentText().startsWith("worker 2: BEGIN IMMEDIATE, waits for the lock"), qPrintable(trace().text()));
         for (const char *what : {"SELECT requests", "INSERT jobs", "INSERT requests", "COMMIT"}) {
-            QTRY_VERIFY(button(1)->text().contains(QString::fromUtf8(what)));
-            QVERIFY(!button(2)->isEnabled());
+            QTRY_COMPARE(box(1).nextStep, what);
+            QVERIFY(!isReady(2));
             step(1);
         }
         QCOMPARE(worker(1).txn, protocol::TxnState::None);
         QTRY_VERIFY(isReady(2));
-        QVERIFY(button(2)->text().contains(QStringLiteral("retries the lock")));
         stepToTheEnd(1);
-        QTRY_VERIFY(button(1)->isHidden());
+        QTRY_VERIFY(!isReady(1));
         QVERIFY(isReady(2)); // The last one alone is still the user's.
         stepToTheEnd(2);
         stepUntilSettled();
-        QVERIFY(find<RaceBar>()->isHidden());
         QCOMPARE(replyOf(1), ReplyKind::New);
         QCOMPARE(replyOf(2), ReplyKind::Replay);
         QCOMPARE(now().verdict(), Verdict::Once);
@@ -169,14 +153,14 @@ private Q_SLOTS:
         step(2);
         QCOMPARE(worker(2).phase, Phase::Blocked);
         const qint64 pid = worker(1).pid;
-        choose("moreOfWorker1", 0); // Killed, it lets the lock go.
+        choose(Choice::Kind::Kill, 1); // Killed, it lets the lock go.
         QTRY_COMPARE(worker(1).phase, Phase::Dead);
         QVERIFY(!processExists(pid));
         QVERIFY(now().kill()->byHand);
         QTRY_VERIFY(isReady(2));
         stepToTheEnd(2);
         QCOMPARE(replyOf(2), ReplyKind::New);
-        choose("clientClocks", 0);
+        choose(Choice::Kind::Client, 1);
         QTRY_COMPARE(now().clients().constFirst().state, Moment::Client::State::BackingOff);
         stepUntilSettled();
         QCOMPARE(replyOf(1), ReplyKind::Replay);
@@ -188,7 +172,7 @@ private Q_SLOTS:
         begin(u"one-commit");
         step(1);
         step(2);
-        choose("moreOfWorker2", 1);
+        choose(Choice::Kind::Lock, 2);
         QTRY_COMPARE(worker(2).phase, Phase::Idle);
         QCOMPARE(replyOf(2), ReplyKind::Busy);
         stepToTheEnd(1);
@@ -197,23 +181,51 @@ private Q_SLOTS:
         QCOMPARE(now().verdict(), Verdict::Once);
     }
 
-    /// Rewound or in another language, the buttons are those of the live run.
-    void rewoundAndInKorean()
+    /// Five actions: Race, Step, one click on each worker, and Resume.
+    void aClickOnTheFirstWorkerSendsTheOtherRequests()
+    {
+        open();
+        chooseClients(u"same");
+        press("step");
+        for (const int number : {1, 2}) {
+            choose(Choice::Kind::Step, number);
+            QTRY_COMPARE(worker(number).found, false);
+        }
+        fullSpeed();
+        press("run");
+        settle();
+        QCOMPARE(now().verdict(), Verdict::Duplicate);
+    }
+
+    void aRewoundRaceTakesAnotherOrder()
+    {
+        begin(u"lookup-outside-no-key");
+        step(1);
+        const qsizetype afterFirstLookup = m_window->session().timeline().events().size();
+        fullSpeed();
+        press("run");
+        settle();
+        QCOMPARE(now().verdict(), Verdict::Duplicate);
+        find<PlaybackModel>()->seek(afterFirstLookup);
+        diagram().unfold();
+        choose(Choice::Kind::Step, 1);
+        QTRY_VERIFY(!now().hasEnded() && worker(1).inTransaction);
+        stepToTheEnd(1);
+        press("run");
+        settle();
+        QCOMPARE(countsByShell(file()), "1,1");
+    }
+
+    void inKorean()
     {
         begin(u"one-commit");
         step(1);
-        trace().rewindToStart();
-        QVERIFY(isReady(1) && isReady(2));
         Language::use(QStringLiteral("ko"));
-        QTRY_VERIFY(!button(1)->text().contains(QStringLiteral("worker 1 (")) && button(1)->toolTip().contains(QStringLiteral("단계")));
-        step(1);
-        QCOMPARE(find<TimelineView>()->position(), m_window->session().timeline().events().size());
         step(2);
-        QTRY_VERIFY(button(2)->text().contains(QStringLiteral("잠금")));
+        QTRY_VERIFY(!diagram().texts().filter("잠금").isEmpty());
         fullSpeed();
         press("run"); // Goes on by itself.
         settle();
-        QVERIFY(find<RaceBar>()->isHidden());
         QCOMPARE(now().verdict(), Verdict::Once);
     }
 };

@@ -3,6 +3,7 @@
 #include "support/labtest.h"
 #include "ui/views/trace/tracereader.h"
 #include "ui/window/windowtest.h"
+#include "views/timeline/diagramview.h"
 #include "views/run/runviewer.h"
 #include "views/tables/tablepanel.h"
 
@@ -154,7 +155,7 @@ private Q_SLOTS:
     {
         openWindow({1024, 768});
         for (const char *part : {"client", "worker", "database"})
-            QVERIFY(onPage<TimelineView>()->overview().scene().texts().contains(part));
+            QVERIFY(onPage<TimelineView>()->diagramView().scene().scene.texts().contains(part));
     }
 
     void theOutcomesFillThemselves()

@@ -29,7 +29,7 @@ inline QString faultOf(const Scene &scene, const SceneFont &font, QSizeF room)
             continue;
         const bool isSign = shape.kind == SceneShape::Kind::Cell || shape.kind == SceneShape::Kind::Bar; // It has no descender.
         const qreal height = font.em() * (isSign ? 0.95 : qreal(shape.text.count(u'\n') + 1));
-        if (font.width(shape.text, shape.tone) * shape.textScale > shape.rect.width() + 0.5 ||
+        if (font.width(shape.text, shape.weight()) * shape.textScale > shape.rect.width() + 0.5 ||
             height * shape.textScale > shape.rect.height() + 0.5)
             return QStringLiteral("larger than its box: ") + shape.text;
         const QRectF inner = shape.rect.adjusted(0.5, 0.5, -0.5, -0.5);

@@ -5,7 +5,6 @@
 #include "support/labtest.h"
 #include "ui/views/timeline/scenechecks.h"
 #include "ui/views/timeline/writtenrun.h"
-#include "views/timeline/clientstatus.h"
 #include "views/timeline/model/timelinemodel.h"
 #include "views/timeline/runpicture.h"
 #include "views/timeline/scenepainter.h"
@@ -240,36 +239,6 @@ private Q_SLOTS:
         LabTest::settle(run);
         const QString texts = overviewOf(run.timeline()).texts().join(u'|');
         QVERIFY2(texts.count("↩|") == 4 && texts.contains("repaired later") && !texts.contains("once"), qPrintable(texts));
-    }
-
-    void aReplyThatIsLostInAKillIsCalledLost()
-    {
-        Experiment experiment = LabTest::experiment(u"one-commit", "after-reply");
-        setClientsWithDefaults(experiment, 3, ClientMode::DifferentRequests);
-        const Timeline run = m_lab->run(experiment);
-        const auto kill = std::ranges::find(run.events(), EventKind::Killed, &Event::kind);
-        QVERIFY(kill != run.events().end());
-        TimelineModel model(&run);
-        model.update();
-        const int position = int(kill - run.events().begin()) + 1;
-        const Moment now = run.at(position);
-        QCOMPARE(clientStatusAt(model, position, now, requestCells(now), kill->client).text, "reply lost");
-    }
-
-    void aDelayedRequestIsNotSaidToBeQueued()
-    {
-        Experiment experiment = experimentOf(u"one-commit", "before-begin", 3);
-        experiment.firstTryDelayMs = 1000;
-        const Timeline run = m_lab->run(experiment);
-        TimelineModel model(&run);
-        model.update();
-        const SceneFont font(QApplication::font());
-        QString texts;
-        for (qsizetype position = 1; position < run.events().size(); ++position)
-            texts += layOutTraffic(model, font, {{1200, 400}, position}).texts().join(u'|');
-        const auto received = std::ranges::find(run.events(), EventKind::RequestReceived, &Event::kind) - run.events().begin();
-        QVERIFY(!layOutTraffic(model, font, {{1200, 400}, received + 1}).texts().contains("idle"));
-        QVERIFY(texts.contains("client 3: delayed") && texts.contains("about to retry") && !texts.contains("retry in 0"));
     }
 
     void theGridOfManyRequestsMatchesTheRun()

@@ -1,5 +1,6 @@
 #include "model/history/timeline.h"
 #include "support/testprogram.h"
+#include "ui/views/timeline/diagramreader.h"
 #include "ui/views/timeline/scenechecks.h"
 #include "ui/views/timeline/writtenrun.h"
 #include "ui/views/trace/tracereader.h"
@@ -193,17 +194,17 @@ private Q_SLOTS:
         QVERIFY2(text.contains("Lab time: 0"), qPrintable(text));
     }
 
-    void emptyViewAsksForARun()
+    void anEmptyViewDefinesTheParts()
     {
         TimelineView view;
         show(view, nullptr);
         QSignalSpy positions(&view, &TimelineView::positionPicked);
         QVERIFY(!view.traceView().isVisible());
-        QTest::mouseClick(&view.overview(), Qt::LeftButton);
+        QTest::mouseClick(&view.diagramView(), Qt::LeftButton);
         for (const Qt::Key key : {Qt::Key_Left, Qt::Key_End, Qt::Key_Down, Qt::Key_Return})
-            QTest::keyClick(&view.overview(), key);
+            QTest::keyClick(&view.diagramView(), key);
         QVERIFY(positions.isEmpty());
-        QVERIFY(view.overview().accessibleDescription().contains(u"Run"));
+        QVERIFY(DiagramReader(&view).spoken().contains("A real server process"));
         const QImage picture = view.grab().toImage();
         const Timeline none;
         view.setTimeline(&none);

@@ -81,11 +81,11 @@ public:
         QTest::mouseClick(view().viewport(), Qt::LeftButton, {}, view().rowRect(row).center().toPoint());
     }
 
-    /// The cells of the requests in the overview. The clients in the picture of traffic lead to requests too.
+    /// The cells of the requests in the overview.
     QList<SceneShape> cells() const
     {
         QList<SceneShape> found = m_timeline.overview().scene().shapes;
-        found.removeIf([](const SceneShape &shape) { return shape.source.row < 0 || shape.kind == SceneShape::Kind::Box; });
+        found.removeIf([](const SceneShape &shape) { return shape.source.row < 0; });
         return found;
     }
     void clickShape(const SceneShape &shape) const

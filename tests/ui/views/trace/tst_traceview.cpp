@@ -1,3 +1,4 @@
+#include "ui/views/timeline/diagramreader.h"
 #include "ui/views/trace/tracereader.h"
 #include "ui/window/windowtest.h"
 #include "views/tables/rowsmodel.h"
@@ -102,16 +103,18 @@ private Q_SLOTS:
         }
     }
 
-    void onlyTheRowOfAMessageOffersItsFaults()
+    void aMessageIsInFlightOnlyAtItsRow()
     {
         runInWindow(duplicate());
         const TraceReader trace = reader();
+        const DiagramReader diagram(find<TimelineView>());
+        diagram.unfold();
         for (int row = 0; row < trace.view().itemCount(); ++row) {
             trace.clickRow(row);
             QCoreApplication::sendPostedEvents();
             QCOMPARE(trace.view().currentItem(), row);
-            for (const char *button : {"loseMessage", "doubleMessage", "holdMessage"})
-                QVERIFY2(find<QPushButton>(button)->isVisible() == trace.rows()[row].isMessage(),
+            for (const char *action : {"Drop", "Duplicate", "Delay"})
+                QVERIFY2(diagram.offers(DiagramReader::inFlight(action)) == trace.rows()[row].isMessage(),
                          qPrintable(trace.currentText()));
         }
     }

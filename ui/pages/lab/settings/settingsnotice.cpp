@@ -12,7 +12,8 @@ using namespace Qt::StringLiterals;
 namespace retrylab {
 
 SettingsNotice::SettingsNotice(ExperimentModel &settings)
-    : m_settings(settings), m_faults(new SectionTitle), m_origin(new NoteLabel), m_restore(new LinkButton("ownSettings"))
+    : m_settings(settings), m_faults(new SectionTitle), m_origin(new NoteLabel), m_dropSchedule(new LinkButton("dropSchedule")),
+      m_restore(new LinkButton("ownSettings"))
 {
     setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
     m_faults->setObjectName(u"otherFaults"_s);
@@ -23,7 +24,9 @@ SettingsNotice::SettingsNotice(ExperimentModel &settings)
         label->setWordWrap(true);
         column->addWidget(label);
     }
+    column->insertWidget(1, m_dropSchedule);
     column->addWidget(m_restore);
+    connect(m_dropSchedule, &QToolButton::clicked, &settings, &ExperimentModel::dropSchedule);
     connect(m_restore, &QToolButton::clicked, &settings, &ExperimentModel::goBack);
     connect(&settings, &ExperimentModel::changed, this, &SettingsNotice::refresh);
 }
@@ -42,6 +45,9 @@ void SettingsNotice::refresh()
         faults.prepend(tr("crash %1").arg(killLabel(experiment)));
     m_faults->setText(tr("Also set: %1").arg(faults.join(u" · ")));
     m_faults->setVisible(!faults.isEmpty());
+    m_dropSchedule->setText(tr("Clear the order"));
+    m_dropSchedule->setToolTip(tr("Schedule: %1").arg(scheduleText(experiment.schedule)) + u'\n' + scheduleSigns());
+    m_dropSchedule->setVisible(!experiment.schedule.isEmpty());
 
     const bool showsOrigin = m_showsOrigin && m_settings.isBorrowed();
     m_origin->setText(tr("Using temporary settings from “%1”.").arg(m_settings.origin()));

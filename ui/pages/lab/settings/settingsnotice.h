@@ -34,7 +34,7 @@ private:
 
     ExperimentModel &m_settings;
     QLabel *m_faults, *m_origin;
-    QToolButton *m_restore;
+    QToolButton *m_dropSchedule, *m_restore;
     bool m_showsOrigin = true;
 };
 

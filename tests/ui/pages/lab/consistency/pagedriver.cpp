@@ -1,3 +1,4 @@
+#include "ui/views/timeline/diagramreader.h"
 #include "ui/pages/lab/consistency/pagedriver.h"
 
 #include "model/history/timeline.h"
@@ -99,8 +100,11 @@ bool PageDriver::dispatch(const QString &name, const QString &value)
         return clickTimeline(number);
     if (name == "rewindToMessage")
         return rewindToMessage(number);
-    if (name == "killWorker1")
-        return offered<QWidget>("moreOfWorker1") && trigger(name);
+    if (const DiagramReader::Filter action = diagramActionNamed(name)) {
+        const DiagramReader diagram(m_window->view().findChild<TimelineView *>());
+        diagram.unfold();
+        return diagram.choose(action);
+    }
     if (name == "retryInSteps") {
         setSpeed(false);
         const bool isOffered = trigger("retry");
@@ -230,13 +234,10 @@ bool PageDriver::clickTimeline(int choice)
 
 bool PageDriver::clickKillButton(int choice)
 {
-    auto *view = m_window->view().findChild<TimelineView *>();
-    QList<SceneShape> buttons = view->overview().scene().shapes;
-    buttons.removeIf([](const SceneShape &shape) { return shape.source.worker < 0; });
-    if (!view->isVisible() || buttons.isEmpty())
-        return false;
-    TraceReader(view).clickShape(buttons[choice % buttons.size()]);
-    return true;
+    const DiagramReader diagram(m_window->view().findChild<TimelineView *>());
+    const QList<DiagramAction> kills = diagram.actions([](const DiagramAction &action) { return action.is(Choice::Kind::Kill); });
+    return now().experiment().isTraffic() && !kills.isEmpty() &&
+           diagram.choose(DiagramReader::on(Choice::Kind::Kill, kills[choice % kills.size()].choice.index));
 }
 
 /// Messages are in flight so briefly that a random position rarely has one.
