@@ -1,10 +1,13 @@
 // The figures of compare.py that can only be measured inside the window. It must also compile in the baseline's source tree.
-//   retrylab-bench-window traffic | million FILE
+//   retrylab-bench-window traffic | diagram CLIENTS | million FILE
 // Each output line has a figure's name, its elapsed time and its processor time, in milliseconds.
 #include "model/history/trafficscore.h"
 #include "trafficwindow.h"
+#include "window/speedmenu.h"
 #include "window/runcontrols.h"
 
+#include <QAction>
+#include <QEventLoop>
 #include <QTableView>
 #include <QTextStream>
 #include <QTimer>
@@ -49,17 +52,9 @@ double percentile99(QList<Times> samples, double Times::*clock)
     return samples.value(samples.size() * 99 / 100).*clock;
 }
 
-/// A frame is the time between two ticks of a 1 ms timer, during which the window cannot respond.
-bool measureTraffic()
+/// A frame is the time between two ticks of a 1 ms timer, during which the window cannot respond. Returns their 99th percentile.
+Times frameTimeDuring(const std::function<void()> &work)
 {
-    const TrafficWindow lab(kWindowSize);
-    Experiment experiment = TrafficWindow::traffic(u"effect-first");
-    experiment.file.journal = Journal::Wal;
-    experiment.file.synchronous = Synchronous::Normal;
-    experiment.trafficRequests = 1000;
-    lab.window().view().setExperiment(experiment);
-    QCoreApplication::processEvents();
-
     QList<Times> frames;
     Times lastTick = readClocks(CLOCK_THREAD_CPUTIME_ID);
     QTimer timer;
@@ -70,11 +65,52 @@ bool measureTraffic()
         lastTick = tick;
     });
     timer.start(1);
+    work();
+    return {percentile99(frames, &Times::elapsed), percentile99(frames, &Times::processor)};
+}
+
+/// Traffic at the usual speed, where messages and rows move, and then the same window at rest.
+bool measureDiagram(int clients)
+{
+    constexpr int kWatchedRequests = 60, kRestMs = 2000;
+    const TrafficWindow lab(kWindowSize);
+    Experiment experiment = TrafficWindow::traffic(u"one-commit");
+    setClientsWithDefaults(experiment, clients, ClientMode::Continuous);
+    lab.window().view().setExperiment(experiment);
+    lab.window().findChild<SpeedMenu *>()->setSpeed(SpeedMenu::usual);
+    lab.window().controls().runAction()->trigger();
+    print("frame", frameTimeDuring([&lab] { lab.waitUntil([&lab] { return lab.now().counts().jobs >= kWatchedRequests; }); }));
+
+    lab.window().controls().runAction()->trigger(); // Pause.
+    const auto rest = [] {
+        QEventLoop loop;
+        QTimer::singleShot(kRestMs, &loop, &QEventLoop::quit);
+        loop.exec();
+    };
+    rest();
+    const Times start = readClocks(CLOCK_THREAD_CPUTIME_ID);
+    rest();
+    print("rest", readClocks(CLOCK_THREAD_CPUTIME_ID) - start);
+    return lab.now().clients().size() == clients && !lab.now().hasEnded();
+}
+
+bool measureTraffic()
+{
+    const TrafficWindow lab(kWindowSize);
+    Experiment experiment = TrafficWindow::traffic(u"effect-first");
+    experiment.file.journal = Journal::Wal;
+    experiment.file.synchronous = Synchronous::Normal;
+    experiment.trafficRequests = 1000;
+    lab.window().view().setExperiment(experiment);
+    QCoreApplication::processEvents();
+
     const Times start = readClocks(CLOCK_PROCESS_CPUTIME_ID);
-    lab.window().controls().runAtFullSpeed();
-    lab.waitUntil([&lab] { return lab.isIdle(); });
+    const Times frame = frameTimeDuring([&lab] {
+        lab.window().controls().runAtFullSpeed();
+        lab.waitUntil([&lab] { return lab.isIdle(); });
+    });
     print("traffic", readClocks(CLOCK_PROCESS_CPUTIME_ID) - start);
-    print("frame", {percentile99(frames, &Times::elapsed), percentile99(frames, &Times::processor)});
+    print("frame", frame);
     const auto score = scoreOf(lab.now());
     return score.duplicate > 0 && score.once + score.duplicate == experiment.trafficRequests;
 }
@@ -109,6 +145,8 @@ int main(int argc, char *argv[])
 {
     const QApplication app(argc, argv);
     const QStringList arguments = QCoreApplication::arguments();
+    if (arguments.value(1) == u"diagram")
+        return measureDiagram(arguments.value(2).toInt()) ? EXIT_SUCCESS : EXIT_FAILURE;
     const bool succeeded = arguments.value(1) == u"million" ? measureMillion(arguments.value(2)) : measureTraffic();
     return succeeded ? EXIT_SUCCESS : EXIT_FAILURE;
 }

@@ -192,6 +192,21 @@ class TestFigures : public QObject
     }
 
 private Q_SLOTS:
+    void onlyARewoundRunHasTheDiagramByDefault()
+    {
+        FigureContent content = contentOf(killed(u"one-commit", "before-commit"));
+        const QList<Event> &events = content.run->events;
+        FigureOptions onlyDiagram;
+        onlyDiagram.parts = {FigurePart::Diagram};
+        QVERIFY(!wordsOf(Figure(content, {})).contains("server"));
+        QVERIFY(wordsOf(Figure(content, onlyDiagram)).contains("1 job"));
+        content.position = std::ranges::find(events, EventKind::Killed, &Event::kind) - events.begin();
+        const QStringList words = wordsOf(Figure(content, {}));
+        QVERIFY2(words.contains("server") && words.contains("record") && words.contains("0 jobs"), qPrintable(words.join(u'|')));
+        QVERIFY(words.filter("✕").isEmpty());
+        QVERIFY(words.filter("PID").isEmpty() && !words.contains("Kill"));
+    }
+
     void initTestCase()
     {
         m_contents["killed before COMMIT"] = contentOf(killed(u"one-commit", "before-commit"));

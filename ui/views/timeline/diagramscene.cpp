@@ -220,7 +220,7 @@ private:
         m_boxes.remove(-1); // Places where nothing has started.
         if (hasRelays)
             addLine({m_file.center().x(), m_file.bottom(), m_file.center().x(), relays.top()}, Tone::Dim);
-        addServices(services, workers.right() + m_em / 2);
+        addServices(services);
     }
 
     SceneShape &addLine(const QLineF &line, Tone tone, SceneShape::Kind kind = SceneShape::Kind::Line)
@@ -294,8 +294,8 @@ private:
         }
     }
 
-    /// They stand outside the server. A worker's call runs down between the workers and the file, at `laneX`.
-    void addServices(const QRectF &row, qreal laneX)
+    /// They stand outside the server. A call leaves it below its caller.
+    void addServices(const QRectF &row)
     {
         const qreal pitch = (row.width() + m_gap) / qreal(std::max<qsizetype>(1, m_diagram.services.size()));
         QRectF box(row.left(), row.bottom() - m_em * kSlimRow, pitch - m_gap, m_em * kSlimRow);
@@ -304,13 +304,7 @@ private:
             m_canvas.addTarget({box, service.name, service.status});
             m_canvas.addCard({box, service.isDown ? Tone::Bad : usual, {service.name}, service.status});
             if (service.caller >= 0) {
-                const QRectF caller = m_boxes.value(service.caller);
-                const bool isWorker = caller.right() < laneX;
-                const QPointF from = isWorker ? QPointF(laneX, caller.bottom() - m_gap) : QPointF(caller.center().x(), caller.bottom());
-                const QPointF exit(from.x(), row.top());
-                if (isWorker)
-                    addLine({QPointF(caller.right(), from.y()), from}, Tone::Transaction);
-                addLine({from, exit}, Tone::Transaction);
+                const QPointF exit(m_boxes.value(service.caller).center().x(), row.top());
                 addLine({exit, QPointF(std::clamp(exit.x(), box.left() + m_em, box.right() - m_em), box.top())}, Tone::Transaction,
                         SceneShape::Kind::Arrow);
             }

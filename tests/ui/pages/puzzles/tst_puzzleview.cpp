@@ -10,6 +10,7 @@
 #include "pages/puzzles/puzzleview.h"
 #include "support/files/atomicwrite.h"
 #include "support/platform/datafolder.h"
+#include "ui/views/timeline/diagramreader.h"
 #include "ui/views/trace/tracereader.h"
 #include "ui/window/windowtest.h"
 #include "views/explanation/headlinebar.h"
@@ -241,6 +242,25 @@ private Q_SLOTS:
         qputenv("XDG_DATA_HOME", m_folder->path().toUtf8()); // Where the progress is kept.
     }
     void cleanup() { tidyUp(); }
+
+    void theDiagramOffersExactlyTheAllowedMoves()
+    {
+        openPuzzle("46-no-kill-needed");
+        const DiagramReader diagram(puzzle().findChild<TimelineView *>());
+        for (int moves = 0; moves < 3; ++moves) {
+            QList<Choice> allowed;
+            for (const PuzzleOffer &offer : puzzle().state().offers)
+                allowed << QList<Choice>(offer.move.kind == PuzzleMove::Kind::Transition ? 1 : 0, offer.move.choice);
+            const QList<DiagramAction> offered = diagram.actions(DiagramReader::ofKind(DiagramAction::Kind::Choose));
+            QCOMPARE(offered.size(), allowed.size());
+            for (const DiagramAction &action : offered)
+                QVERIFY(allowed.contains(action.choice));
+            awaitState([&] { QVERIFY(diagram.choose(DiagramReader::on(Choice::Kind::Step, 0))); });
+            QCOMPARE(puzzleMovesText(puzzle().state().moves.last(1)), "1");
+        }
+        TraceReader(puzzle().findChild<TimelineView *>()).clickRow(0);
+        QVERIFY(!diagram.offers(DiagramReader::ofKind(DiagramAction::Kind::Choose)));
+    }
 
     void aSolvedPuzzleShowsItsWholeRun()
     {

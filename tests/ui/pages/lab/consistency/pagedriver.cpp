@@ -1,7 +1,7 @@
-#include "ui/views/timeline/diagramreader.h"
 #include "ui/pages/lab/consistency/pagedriver.h"
 
 #include "model/history/timeline.h"
+#include "ui/views/timeline/diagramreader.h"
 #include "ui/views/trace/tracereader.h"
 #include "views/durability/levelgridview.h"
 #include "support/waitlimit.h"
@@ -16,6 +16,23 @@
 #include <mutex>
 
 namespace retrylab::consistency {
+
+namespace {
+
+/// Null for any other name.
+DiagramReader::Filter diagramActionNamed(const QString &name)
+{
+    const QHash<QString, DiagramReader::Filter> actions{{"loseMessage", DiagramReader::inFlight("Drop")},
+                                                        {"doubleMessage", DiagramReader::inFlight("Duplicate")},
+                                                        {"holdMessage", DiagramReader::inFlight("Delay")},
+                                                        {"letMessageArrive", DiagramReader::inFlight("Deliver")},
+                                                        {"stepWorker1", DiagramReader::on(Choice::Kind::Step, 0)},
+                                                        {"stepWorker2", DiagramReader::on(Choice::Kind::Step, 1)},
+                                                        {"killWorker1", DiagramReader::on(Choice::Kind::Kill, 0)}};
+    return actions.value(name);
+}
+
+} // namespace
 
 PageDriver::PageDriver()
 {
