@@ -10,7 +10,7 @@ const BARS = ['idle', 'working', 'in-transaction'];
 // In units of the font size.
 const CAPTION_ROOM = {least: 13, roomy: 21}, STORE_WIDTHS = {database: 10, service: 6.4};
 const MIN_LANE_WIDTH = 2.2, MAX_LANE_SPREAD = 2.2, THIN_LANE_PITCH = 1.05, SHORT_TITLE_SCALE = 0.8;
-const MIN_THIRD_COLUMN = 13, COLUMN_BAR_INSET = 0.9, COLUMN_BAR_PITCH = 0.8;
+const COLUMN_BAR_INSET = 0.9, COLUMN_BAR_PITCH = 0.8;
 
 const storesData = lane => lane.kind in STORE_WIDTHS;
 const isMessage = row => row.kind === 'request' || row.kind === 'reply';
@@ -64,13 +64,10 @@ function placeLanes(element, lanes, pixels) {
     element.querySelectorAll('.lane').forEach((title, i) => { title.textContent = isThin ? lanes[i].shortTitle : lanes[i].title; });
 }
 
-/// Gives each column of a race its position. A column begins with the bars of its workers. The rows of a third column that does not
-/// fit go across the other two.
-function placeColumns(element, {lanes, columns}, pixels) {
-    const width = pixels / parseFloat(getComputedStyle(element).fontSize);
-    const count = Math.min(columns.length, Math.max(2, Math.floor(width / MIN_THIRD_COLUMN)));
+/// Gives each column of a race its position. A column begins with the bars of its workers.
+function placeColumns(element, {lanes, columns}) {
     columns.forEach((_, column) => {
-        const left = `${100 * column / count}%`, barX = bar => `calc(${left} + ${COLUMN_BAR_INSET + bar * COLUMN_BAR_PITCH}em)`;
+        const left = `${100 * column / columns.length}%`, barX = bar => `calc(${left} + ${COLUMN_BAR_INSET + bar * COLUMN_BAR_PITCH}em)`;
         let bars = 0;
         lanes.forEach((lane, i) => {
             if (lane.column === column)
@@ -78,17 +75,10 @@ function placeColumns(element, {lanes, columns}, pixels) {
         });
         styled(element, {[`left${column}`]: left, [`last-bar${column}`]: barX(Math.max(0, bars - 1))});
     });
-    styled(element, {'column-width': `${100 / count}%`, 'first-bar': `${COLUMN_BAR_INSET}em`});
-    for (const part of element.querySelectorAll('[data-column]')) {
-        const column = Number(part.dataset.column);
-        part.classList.toggle('across', column < 0 || column >= count);
-    }
+    styled(element, {'column-width': `${100 / columns.length}%`, 'first-bar': `${COLUMN_BAR_INSET}em`});
 }
 
-function inColumn(element, column) {
-    element.dataset.column = column;
-    return column < 0 ? element : styled(element, {'cell-left': `var(--left${column})`, 'last-bar': `var(--last-bar${column})`});
-}
+const inColumn = (element, column) => styled(element, {'cell-left': `var(--left${column})`, 'last-bar': `var(--last-bar${column})`});
 
 function barShapes([lane, above, below]) {
     const turn = below < above ? ' ends' : below > above ? ' starts' : '';
@@ -105,11 +95,14 @@ function markerShapes(row) {
 
 /// The cell, dividers, bars, arrow and marker of a row in a race.
 function shapesInColumns(row, {lanes, columns}) {
+    const fill = el('i', {className: 'row-fill'});
+    if (row.column < 0)
+        return ['kill', 'others'].includes(row.kind) ? [fill, el('i', {className: 'marker'})] : [fill];
     const dividers = columns.map((_, column) => inColumn(el('i', {className: 'divider'}), column)).slice(1);
-    const bars = row.bars.flatMap(bar => barShapes(bar).map(shape => inColumn(shape, lanes[bar[0]].column)));
+    const bars = row.bars.filter(([lane]) => lanes[lane].column >= 0).flatMap(barShapes);
     const direction = row.kind === 'request' ? 'rightwards' : 'leftwards';
     const arrows = isMessage(row) && row.arrow ? [el('i', {className: `pointer link ${row.arrow} ${direction}`})] : [];
-    return [el('i', {className: 'cell-fill'}), ...dividers, ...bars, ...markerShapes(row), ...arrows];
+    return [fill, ...dividers, ...bars, ...markerShapes(row), ...arrows];
 }
 
 /// The lines, bars, arrow and marker of a row between lanes.
@@ -134,8 +127,9 @@ function rowElement(row, trace, words) {
            span('proof', row.proof), span('difference', row.differs && words.firstDifference)),
         hasLink ? el('i', {className: `link rightwards ${row.arrow}`}) : null, span('change', row.change));
     element.classList.toggle('differs', row.differs);
+    element.classList.toggle('across', isRace && row.column < 0);
     if (isRace)
-        return inColumn(element, row.column);
+        return row.column < 0 ? element : inColumn(element, row.column);
     return styled(element, {x: laneX(beside), ...row.target < 0 ? {} : {right: `var(--right${row.target})`, width: `var(--width${row.target})`}});
 }
 
@@ -152,6 +146,8 @@ class TraceView {
                               onscroll: () => this.countHiddenRows()});
         this.more = el('p', {className: 'more', 'aria-hidden': 'true'});
         this.element = el('div', {className: this.isRace ? 'trace race' : 'trace'}, this.header, this.list, this.more);
+        if (this.isRace)
+            placeColumns(this.element, trace);
         this.observer = new ResizeObserver(() => requestAnimationFrame(() => this.fit()));
         this.observer.observe(this.list);
     }
@@ -163,9 +159,7 @@ class TraceView {
     fit(width = this.list.clientWidth || this.element.clientWidth) {
         if (width === 0)
             return;
-        if (this.isRace)
-            placeColumns(this.element, this.trace, width);
-        else
+        if (!this.isRace)
             placeLanes(this.element, this.trace.lanes, width);
         styled(this.header, {'list-width': `${width}px`}); // The list may have a scroll bar.
         this.countHiddenRows();

@@ -31,7 +31,7 @@ function readPaintedTrace() {
     const rows = visible(trace, '.row').map((row, index) => {
         const textOf = selector => visible(row, selector).map(one => one.textContent).join();
         const texts = visible(row, '.texts > span, .change'), [change] = visible(row, '.change');
-        const cell = row.querySelector('.cell-fill') ?? row, isAcross = box(cell).width > box(row).width - 1;
+        const cell = row.querySelector('.row-fill') ?? row, isAcross = box(cell).width > box(row).width - 1;
         for (const text of texts) {
             const {left, right, top, bottom} = box(text), outer = box(cell);
             if (left < outer.left || right > outer.right + 1 || top < outer.top || bottom > outer.bottom + 1 || text.scrollWidth > text.clientWidth + 1)

@@ -20,7 +20,7 @@ using TraceStyle = TraceFont::Style;
 constexpr qreal kTraceLine = 1.25, kTraceHeader = 1.55, kTraceTextGap = 0.6, kCaptionIndent = 0.95, kThinLanePitch = 1.05;
 constexpr qreal kLaneTitleGap = 0.8, kMinCaptionRoom = 12, kRoomyCaption = 21, kMaxLaneSpread = 2.2, kChangePadding = 0.9;
 constexpr qreal kShortTitleGap = 0.22, kMaxThinLanesShare = 0.4;
-constexpr qreal kMinThirdColumn = 13, kColumnBarInset = 0.9, kColumnBarPitch = 0.8, kColumnArrowRoom = 1.3;
+constexpr qreal kMinThirdColumn = 13, kColumnGap = 0.25, kColumnBarInset = 0.9, kColumnBarPitch = 0.8, kColumnArrowRoom = 1.3;
 
 int fittingColumnCount(const RunTrace &trace, qreal widthInUnits)
 {
@@ -164,7 +164,8 @@ TraceLayout::Cell TraceLayout::cellOf(const TraceRow &row) const
     const int column = m_trace.columnOf(row);
     if (column < 0 || column >= m_columnCount)
         return {.right = m_width, .markerX = kColumnBarInset * m_font.size(), .isAcross = true};
-    return {.left = columnLeft(column), .right = columnLeft(column + 1), .markerX = m_laneX[row.lane]};
+    const qreal gap = column + 1 < m_columnCount ? kColumnGap * m_font.size() : 0;
+    return {.left = columnLeft(column), .right = columnLeft(column + 1) - gap, .markerX = m_laneX[row.lane]};
 }
 
 /// A column begins with the bars of its workers, side by side. Its client has no line, and shares the place of the first.

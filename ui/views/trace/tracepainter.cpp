@@ -98,8 +98,20 @@ private:
             fill(cellRect(), m_background);
         if (m_isHighlighted) // It remains without colour.
             fill({m_cell.left, 0, 0.22 * m_unit, m_height}, m_colors.bad);
+        if (m_cell.isAcross)
+            paintRules();
         if (m_index == m_state.differingRow)
             fill({0, 0, m_layout.width(), std::max(2.0, 0.14 * m_unit)}, m_colors.warn);
+    }
+
+    /// They set a row apart from the columns, also without colour.
+    void paintRules()
+    {
+        const QList<TraceRow> &rows = m_layout.trace().rows;
+        if (m_index == 0 || !m_layout.cellOf(rows[m_index - 1]).isAcross)
+            fill({0, 0, m_layout.width(), 1}, m_colors.line);
+        if (m_index + 1 < rows.size() && !m_layout.cellOf(rows[m_index + 1]).isAcross)
+            fill({0, m_height - 1, m_layout.width(), 1}, m_colors.line);
     }
 
     void paintLines()
