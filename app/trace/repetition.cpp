@@ -90,6 +90,12 @@ bool isFinishedAttempt(RowSpan attempt)
     return attempt.size() > 1 && std::ranges::none_of(attempt.back().bars, isRunning);
 }
 
+/// The index after the last lane if there is none.
+int laneOfOtherClients(const RunTrace &trace)
+{
+    return int(std::ranges::find(trace.lanes, TraceLane::otherClients, &TraceLane::owner) - trace.lanes.begin());
+}
+
 /// "REPLAY job 1", or "6 × NEW, 2 × no reply". Replies of one kind are named without their results if those differ.
 QString repliesText(const QList<std::optional<Reply>> &replies, const Experiment &experiment)
 {
@@ -133,11 +139,11 @@ void groupRepeatedAttempts(RunTrace &trace, bool isQueue)
     }
 }
 
-void countOtherClients(RunTrace &trace, const Experiment &experiment, const QList<std::optional<Reply>> &replies, int lastEvent)
+void omitOtherClients(RunTrace &trace)
 {
-    if (replies.isEmpty())
+    const int lane = laneOfOtherClients(trace);
+    if (lane == trace.lanes.size())
         return;
-    const int lane = int(std::ranges::find(trace.lanes, TraceLane::otherClients, &TraceLane::owner) - trace.lanes.begin());
     QSet<QString> shownProofs;
     for (const TraceRow &row : std::as_const(trace.rows)) {
         if (row.lane != lane && row.isHighlighted())
@@ -151,13 +157,19 @@ void countOtherClients(RunTrace &trace, const Experiment &experiment, const QLis
         if (row.lane != lane || addsProof || changesOrCrashes(row))
             kept << row;
     }
-    kept.append({.kind = TraceRow::Kind::Others,
-                 .event = lastEvent,
-                 .lastEvent = lastEvent,
-                 .lane = lane,
-                 .caption = TimelineText::tr("%1 more: %2").arg(replies.size()).arg(repliesText(replies, experiment)),
-                 .count = int(replies.size())});
     trace.rows = std::move(kept);
+}
+
+void countOtherClients(RunTrace &trace, const Experiment &experiment, const QList<std::optional<Reply>> &replies, int lastEvent)
+{
+    if (replies.isEmpty())
+        return;
+    trace.rows.append({.kind = TraceRow::Kind::Others,
+                       .event = lastEvent,
+                       .lastEvent = lastEvent,
+                       .lane = laneOfOtherClients(trace),
+                       .caption = TimelineText::tr("%1 more: %2").arg(replies.size()).arg(repliesText(replies, experiment)),
+                       .count = int(replies.size())});
 }
 
 } // namespace retrylab

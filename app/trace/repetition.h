@@ -10,8 +10,9 @@ namespace retrylab {
 
 /// Replaces two or more attempts that repeat the one before them, without another row in between, by one Group row.
 void groupRepeatedAttempts(RunTrace &trace, bool isQueue);
-/// Replaces the rows of the clients without a column by one Others row at `lastEvent`. `replies` has what each of them received
-/// for its latest attempt. A highlighted row stays if no other row gives its part of the proof.
+/// Removes the rows of the clients without a column. A highlighted row stays if no other row gives its part of the proof.
+void omitOtherClients(RunTrace &trace);
+/// Appends the Others row at `lastEvent`. `replies` has what each client without a column received for its latest attempt.
 void countOtherClients(RunTrace &trace, const Experiment &experiment, const QList<std::optional<Reply>> &replies, int lastEvent);
 
 } // namespace retrylab

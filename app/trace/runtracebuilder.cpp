@@ -29,6 +29,11 @@ QList<int> requestsToTrace(const Moment &now, const TraceOptions &options)
     return all;
 }
 
+bool isRevealedRowByRow(const TraceOptions &options)
+{
+    return options.hasFixedColumns || !options.reservedLanes.isEmpty();
+}
+
 QList<int> clientsToTrace(const QList<Event> &events, const Moment &now, const QList<int> &requests, const TraceOptions &options)
 {
     if (options.tracesAllRequests) {
@@ -36,7 +41,7 @@ QList<int> clientsToTrace(const QList<Event> &events, const Moment &now, const Q
         std::iota(all.begin(), all.end(), 0);
         return all;
     }
-    if (options.hasFixedColumns || !options.reservedLanes.isEmpty()) {
+    if (isRevealedRowByRow(options)) {
         if (QList<int> racers = fixedRacers(now.experiment(), options.client); !racers.isEmpty())
             return racers;
     }
@@ -58,10 +63,10 @@ public:
         : m_events(events), m_index(index), m_now(now), m_experiment(now.experiment()), m_requests(requestsToTrace(now, options)),
           m_isWholeRun(options.tracesAllRequests ||
                        (!hasSeveralOperations(now) && (options.request < 0 || !m_requests.isEmpty()))),
-          m_clients(clientsToTrace(events, now, m_requests, options))
+          m_isRevealed(isRevealedRowByRow(options)), m_clients(clientsToTrace(events, now, m_requests, options))
     {
         addPlannedLanes(options);
-        m_plan = QStringList{QString::number(m_isWholeRun), QString::number(now.hasLostPower())};
+        m_plan = QStringList{QString::number(m_isWholeRun), QString::number(m_isRevealed), QString::number(now.hasLostPower())};
         for (const TraceLane &lane : m_writer.finish().lanes)
             m_plan << QString::number(lane.owner) << (lane.isShown ? lane.title : QString());
     }
@@ -105,7 +110,9 @@ public:
             if (row.kind == Kind::Request && row.detail.isEmpty() && (&row != &trace.rows.constLast() || isServerBusy()))
                 row.detail = unarrived;
         }
-        countOtherClients(trace, m_experiment, m_repliesToOthers.values(), int(now.assessment().eventCount()) - 1);
+        omitOtherClients(trace);
+        if (!m_isRevealed || now.hasEnded()) // It would move down at every click.
+            countOtherClients(trace, m_experiment, m_repliesToOthers.values(), int(now.assessment().eventCount()) - 1);
         groupRepeatedAttempts(trace, m_experiment.design.isQueue());
         m_now = Moment();
         return trace;
@@ -850,6 +857,7 @@ private:
     Experiment m_experiment;
     QList<int> m_requests;
     bool m_isWholeRun;
+    bool m_isRevealed;
     QList<int> m_clients; ///< Those with their own lanes.
 
     QStringList m_plan; ///< What, besides the events, decides the rows.

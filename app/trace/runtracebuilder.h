@@ -16,7 +16,8 @@ struct TraceOptions
     QString fileName = {}; ///< The title of the database's lane.
     /// Those of the trace that the run is expected to have. They keep their places, so that nothing moves while it is revealed.
     QList<TraceLane> reservedLanes = {};
-    /// For a run that is revealed row by row: no event changes the columns of its race. Reserved lanes imply it.
+    /// For a run that is revealed row by row: no event changes the columns of its race, and the other clients are counted only at
+    /// its end. Reserved lanes imply it.
     bool hasFixedColumns = false;
     bool tracesAllRequests = false; ///< Instead of `request`, and with the rows of all clients. Only for short runs.
 };

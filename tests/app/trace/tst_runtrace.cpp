@@ -408,6 +408,7 @@ private Q_SLOTS:
             const Recording known{run.experiment, run.file, run.events.first(position)};
             const RunTrace presented = buildTrace(known, {.reservedLanes = whole.lanes});
             QCOMPARE(clientsInColumns(presented), (QList{0, 1}));
+            QCOMPARE(rowsOf(presented, Kind::Others).size(), endOf(known).hasEnded() ? 1 : 0);
             QCOMPARE(presented.text(), buildTrace(known, {.hasFixedColumns = true}).text());
         }
     }

@@ -321,8 +321,8 @@ private Q_SLOTS:
 
     void aLongTraceContinuesOnPagesOfTheSamePaper()
     {
-        Experiment race = killed(u"one-commit", "before-commit");
-        race.clients = race.workers = 6;
+        Experiment race = killed(u"lookup-outside-no-key", "before-commit");
+        race.clients = race.workers = 30;
         race.sharedRequest = true;
         const Figure figure(contentOf(race), options(Scheme::Dark));
         const QList<Figure> pages = figure.pages();

@@ -358,7 +358,7 @@ private Q_SLOTS:
     void aContinuedSlideNumbersItsPages()
     {
         Experiment race = longRaceStep().recording.experiment;
-        race.clients = race.workers = 8;
+        race.clients = race.workers = 20;
         const Document slides = lectureSlides({recordedStep(race, "Race")}, Scheme::Light);
         QVERIFY(slides.pages.size() > 2 && !textOf(slides, 0).contains("Page1"));
         QVERIFY(textOf(slides, 2).contains(QString("Page2of%1").arg(slides.pages.size() - 1)));

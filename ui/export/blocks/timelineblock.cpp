@@ -101,6 +101,14 @@ qreal TimelineBlock::overviewHeight() const
     return std::round(m_scene.pixelSize().height());
 }
 
+TraceLayout TimelineBlock::layOut(const RunTrace &trace, qreal width) const
+{
+    TraceLayout layout(trace, m_traceFont, width, m_isTight ? kTightPitch : kPrintedPitch);
+    if (m_wantedHeight <= 0)
+        return layout;
+    return {trace, m_traceFont, width, layout.pitchFor(m_wantedHeight - overviewHeight())};
+}
+
 qreal TimelineBlock::heightFor(qreal width)
 {
     if (m_overview)
@@ -109,9 +117,12 @@ qreal TimelineBlock::heightFor(qreal width)
     const qreal above = overviewHeight();
     if (!m_trace)
         return above;
-    m_layout.emplace(*m_trace, m_traceFont, width, m_isTight ? kTightPitch : kPrintedPitch);
-    if (m_wantedHeight > 0)
-        m_layout = TraceLayout(*m_trace, m_traceFont, width, m_layout->pitchFor(m_wantedHeight - above));
+    m_layout = layOut(*m_trace, width);
+    if (m_wantedHeight > 0 && above + m_layout->height() > m_wantedHeight && m_layout->columnCount() > 2) {
+        RunTrace inTwoColumns = *m_trace; // Fewer of its rows wrap.
+        inTwoColumns.columns.resize(2);
+        m_layout = layOut(inTwoColumns, width);
+    }
     return above + m_layout->height();
 }
 

@@ -44,6 +44,7 @@ public:
 
 private:
     qreal overviewHeight() const;
+    TraceLayout layOut(const RunTrace &trace, qreal width) const;
 
     FigureLook m_look;
     SceneFont m_sceneFont;

@@ -239,7 +239,7 @@ private Q_SLOTS:
         runInWindow(experiment);
         const TraceReader trace = reader();
         QCOMPARE(label("headlineText"), "1 request, 2 emails: sent twice.");
-        QCOMPARE(trace.laneTitles().filter("client").size(), 3);
+        QCOMPARE(trace.view().trace().columns.size(), 2);
         for (const int emails : {1, 2}) {
             const int row = trace.rowWith(QString("→ %1 email").arg(emails));
             trace.clickRow(row);
