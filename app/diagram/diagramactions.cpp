@@ -29,7 +29,7 @@ QList<DiagramAction> actionsOf(const DiagramClient &client, const DiagramOffers 
     const Choice timer{Choice::Kind::Client, client.number};
     QList<DiagramAction> actions{{DiagramAction::Kind::Select, TimelineText::tr("Show its trace"), timer}};
     addIfOffered(actions, offers, timer,
-                 client.state == DiagramClient::State::Waiting ? TimelineText::tr("Time out now") : TimelineText::tr("Retry now"));
+                 client.state == DiagramClient::State::Waiting ? TimelineText::tr("Time out") : TimelineText::tr("Retry"));
     return actions;
 }
 

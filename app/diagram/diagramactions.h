@@ -11,7 +11,7 @@ struct DiagramOffers
     QList<Choice> choices = {};
     /// Any message that was not lost can be dropped, duplicated or delayed, by replaying the run up to it.
     bool replaysMessages = false;
-    bool cutsPower = false; ///< A kill cuts the power instead.
+    bool cutsPower = false;  ///< A kill cuts the power instead.
     bool isStepping = false; ///< A click on a worker never kills it, even if it cannot step.
     bool canCover = false;
 

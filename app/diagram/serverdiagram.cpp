@@ -172,7 +172,8 @@ std::optional<DiagramProcess> replacedWorker(const SystemDiagram &diagram, const
         return std::nullopt;
     const Moment::Client &client = source.now.clients()[kill->client];
     const bool isWaiting = client.state == Moment::Client::State::Waiting || client.state == Moment::Client::State::BackingOff;
-    const bool isAwaited = isWaiting && client.tryNo == kill->tryNo && client.request == source.now.workers()[kill->worker].request;
+    const bool isAwaited = isWaiting && client.tryNo == kill->tryNo &&
+                           client.request == source.now.workers()[kill->worker].request;
     if (!isAwaited || std::ranges::count(diagram.workers, kill->worker, &DiagramProcess::worker) > 0)
         return std::nullopt;
     const auto death = std::find_if(source.events.rbegin(), source.events.rend(),

@@ -1344,10 +1344,6 @@
         <translation>메일</translation>
     </message>
     <message>
-        <source>A kill after the last step also loses the reply, so the client retries.</source>
-        <translation>마지막 단계 뒤에 강제 종료되면 응답도 함께 유실되므로 클라이언트가 재시도합니다.</translation>
-    </message>
-    <message>
         <source>fault</source>
         <translation>장애</translation>
     </message>
@@ -1856,10 +1852,6 @@
         <translation>--kill-rate와 --kill-request는 함께 쓸 수 없습니다</translation>
     </message>
     <message>
-        <source>--%1 requires --kill POINT</source>
-        <translation>--%1 옵션에는 --kill POINT가 필요합니다</translation>
-    </message>
-    <message>
         <source>--kill-rate: invalid value “%1”; expected a number from 0 to 1, such as 0.2</source>
         <translation>--kill-rate: 잘못된 값 “%1”. 0.2처럼 0에서 1 사이의 수를 지정하세요</translation>
     </message>
@@ -2170,6 +2162,22 @@
     <message>
         <source>the file names in this download are not UTF-8. Add the option that shows them correctly:</source>
         <translation>내려받은 파일의 이름이 UTF-8이 아닙니다. 이름이 올바르게 보이는 옵션을 추가하세요:</translation>
+    </message>
+    <message>
+        <source>Lose the reply instead of killing the worker.</source>
+        <translation>worker를 강제 종료하는 대신 응답을 유실시킵니다.</translation>
+    </message>
+    <message>
+        <source>--lost-reply and --%1 cannot be used together</source>
+        <translation>--lost-reply와 --%1 옵션은 함께 쓸 수 없습니다</translation>
+    </message>
+    <message>
+        <source>--%1 requires --kill POINT or --lost-reply</source>
+        <translation>--%1 옵션에는 --kill POINT나 --lost-reply가 필요합니다</translation>
+    </message>
+    <message>
+        <source>(jobs, records); journal %1, synchronous %2, SQLite %3. Nothing crashed.</source>
+        <translation>(작업, 완료 기록). 저널 %1, synchronous %2, SQLite %3. 비정상 종료는 없었습니다.</translation>
     </message>
 </context>
 <context>
@@ -3265,6 +3273,11 @@
         <source>Worker (a box is one commit)</source>
         <translation>worker (상자 = 커밋 1회)</translation>
     </message>
+    <message>
+        <source>is lost</source>
+        <comment>follows the step “reply”</comment>
+        <translation>유실</translation>
+    </message>
 </context>
 <context>
     <name>DesignStore</name>
@@ -3474,6 +3487,14 @@
     <message>
         <source>anywhere</source>
         <translation>임의 지점</translation>
+    </message>
+    <message>
+        <source>lost ack</source>
+        <translation>ack 유실</translation>
+    </message>
+    <message>
+        <source>lost reply</source>
+        <translation>응답 유실</translation>
     </message>
 </context>
 <context>
@@ -3714,6 +3735,14 @@
     <message>
         <source>After</source>
         <translation>변경 후</translation>
+    </message>
+    <message>
+        <source>The worker process was killed with %1 while the machine kept running.</source>
+        <translation>컴퓨터는 그대로 두고 worker 프로세스만 강제 종료했습니다(%1).</translation>
+    </message>
+    <message>
+        <source>Clients, workers and file</source>
+        <translation>구성도</translation>
     </message>
 </context>
 <context>
@@ -4805,6 +4834,22 @@
         <source>Not tested.</source>
         <translation>테스트되지 않았습니다.</translation>
     </message>
+    <message>
+        <source>The network lost the ack.</source>
+        <translation>네트워크에서 ack가 유실됐습니다.</translation>
+    </message>
+    <message>
+        <source>The network lost the reply.</source>
+        <translation>네트워크에서 응답이 유실됐습니다.</translation>
+    </message>
+    <message>
+        <source>Lost replies so far: %L1. No request is duplicated or lost.</source>
+        <translation>지금까지 응답 유실 %L1번, 중복되거나 유실된 요청은 없습니다.</translation>
+    </message>
+    <message>
+        <source>Tested with crashes in place of the lost reply.</source>
+        <translation>응답 유실 대신 비정상 종료로 테스트했습니다.</translation>
+    </message>
 </context>
 <context>
     <name>InterventionText</name>
@@ -5040,6 +5085,10 @@
     <message>
         <source>Two traces. A: %1. B: %2.</source>
         <translation>트레이스 두 개입니다. A: %1. B: %2.</translation>
+    </message>
+    <message>
+        <source>The reply is marked as lost.</source>
+        <translation>응답은 유실로 표시되어 있습니다.</translation>
     </message>
 </context>
 <context>
@@ -10201,6 +10250,10 @@
         <source>rejected</source>
         <translation>거부됨</translation>
     </message>
+    <message>
+        <source>lost replies</source>
+        <translation>응답 유실</translation>
+    </message>
 </context>
 <context>
     <name>Retention</name>
@@ -10526,6 +10579,10 @@
         <source>Counts for the chosen faults, not real-world probabilities.</source>
         <translation>선택한 장애 조건에서 센 값이며 실제 확률이 아닙니다.</translation>
     </message>
+    <message>
+        <source>lost replies</source>
+        <translation>응답 유실</translation>
+    </message>
 </context>
 <context>
     <name>SettingsFile</name>
@@ -10803,6 +10860,10 @@
     <message>
         <source>Target</source>
         <translation>대상</translation>
+    </message>
+    <message>
+        <source>a kill after the last step loses the reply</source>
+        <translation>마지막 단계 뒤에 강제 종료하면 응답도 유실</translation>
     </message>
 </context>
 <context>
@@ -12096,10 +12157,6 @@
         <translation>응답 대기</translation>
     </message>
     <message>
-        <source>and %1 more</source>
-        <translation>외 %1개</translation>
-    </message>
-    <message>
         <source>One cell per request.</source>
         <translation>한 칸이 요청 하나입니다.</translation>
     </message>
@@ -12132,46 +12189,6 @@
         <translation>응답</translation>
     </message>
     <message>
-        <source>write</source>
-        <translation>쓰기</translation>
-    </message>
-    <message>
-        <source>read</source>
-        <translation>읽기</translation>
-    </message>
-    <message>
-        <source>Database</source>
-        <translation>데이터베이스</translation>
-    </message>
-    <message>
-        <source>Consumers</source>
-        <translation>소비자</translation>
-    </message>
-    <message>
-        <source>Workers</source>
-        <translation>worker 프로세스</translation>
-    </message>
-    <message>
-        <source>%1 (click to kill)</source>
-        <translation>%1(클릭하면 강제 종료)</translation>
-    </message>
-    <message>
-        <source>Queue</source>
-        <translation>큐</translation>
-    </message>
-    <message>
-        <source>Clients</source>
-        <translation>클라이언트</translation>
-    </message>
-    <message>
-        <source>emails: %L1</source>
-        <translation>메일 %L1통</translation>
-    </message>
-    <message>
-        <source>charges: %L1</source>
-        <translation>결제 %L1건</translation>
-    </message>
-    <message>
         <source>cached keys: %L1</source>
         <translation>캐시 키 %L1개</translation>
     </message>
@@ -12180,40 +12197,8 @@
         <translation>중단됨</translation>
     </message>
     <message>
-        <source>service · %1</source>
-        <translation>서비스 · %1</translation>
-    </message>
-    <message>
-        <source>write lock:</source>
-        <translation>쓰기 잠금:</translation>
-    </message>
-    <message>
-        <source>free</source>
-        <translation>없음</translation>
-    </message>
-    <message>
-        <source>jobs: %L1</source>
-        <translation>작업 %L1개</translation>
-    </message>
-    <message>
-        <source>records: %L1</source>
-        <translation>완료 기록 %L1개</translation>
-    </message>
-    <message>
         <source>while idle</source>
         <translation>유휴 상태</translation>
-    </message>
-    <message>
-        <source>✕ killed %1</source>
-        <translation>✕ 강제 종료: %1</translation>
-    </message>
-    <message>
-        <source>✕ %1 killed %2</source>
-        <translation>✕ %1 강제 종료: %2</translation>
-    </message>
-    <message>
-        <source>Click to send SIGKILL to this process</source>
-        <translation>클릭하면 이 프로세스에 SIGKILL을 보냅니다</translation>
     </message>
     <message>
         <source>The earlier run keeps only its results. To see its steps, run its settings again.</source>
@@ -12242,10 +12227,6 @@
     <message>
         <source>Click a cell for another request</source>
         <translation>다른 요청을 보려면 칸을 클릭하세요</translation>
-    </message>
-    <message>
-        <source>last kill: %1</source>
-        <translation>최근 강제 종료: %1</translation>
     </message>
     <message>
         <source>caller</source>
@@ -12446,14 +12427,6 @@
     <message>
         <source>reaches %1</source>
         <translation>%1에 도착</translation>
-    </message>
-    <message>
-        <source>to a worker</source>
-        <translation>worker에 전달</translation>
-    </message>
-    <message>
-        <source>reaches a worker</source>
-        <translation>worker에 도착</translation>
     </message>
     <message>
         <source>sent</source>
@@ -12668,10 +12641,6 @@
         <translation>결제가 사라짐</translation>
     </message>
     <message>
-        <source>%1 more workers</source>
-        <translation>그 외 worker %1개</translation>
-    </message>
-    <message>
         <source>worker of %1</source>
         <translation>%1의 worker</translation>
     </message>
@@ -12784,14 +12753,6 @@
         <translation>대기 중이던 요청은 버려짐</translation>
     </message>
     <message>
-        <source>%1 (also killed: %2)</source>
-        <translation>%1 (앞서 강제 종료: %2)</translation>
-    </message>
-    <message>
-        <source>%1 (%2 crashes in all)</source>
-        <translation>%1 (모두 %2회)</translation>
-    </message>
-    <message>
         <source>it had stored nothing</source>
         <translation>이 시도는 저장한 것이 없음</translation>
     </message>
@@ -12846,6 +12807,150 @@
     <message>
         <source>time</source>
         <translation>시간</translation>
+    </message>
+    <message>
+        <source>%1 of %2 have a reply</source>
+        <translation>%2개 중 %1개 응답 받음</translation>
+    </message>
+    <message>
+        <source>Step</source>
+        <translation>진행</translation>
+    </message>
+    <message>
+        <source>Cut power</source>
+        <translation>전원 차단</translation>
+    </message>
+    <message>
+        <source>Time out the lock wait</source>
+        <translation>잠금 대기 타임아웃</translation>
+    </message>
+    <message>
+        <source>Show its trace</source>
+        <translation>트레이스 보기</translation>
+    </message>
+    <message>
+        <source>Time out</source>
+        <translation>타임아웃</translation>
+    </message>
+    <message>
+        <source>Retry</source>
+        <translation>재시도</translation>
+    </message>
+    <message>
+        <source>Drop</source>
+        <translation>유실</translation>
+    </message>
+    <message>
+        <source>Duplicate</source>
+        <translation>복제</translation>
+    </message>
+    <message>
+        <source>Delay</source>
+        <translation>지연</translation>
+    </message>
+    <message>
+        <source>Deliver</source>
+        <translation>전달</translation>
+    </message>
+    <message>
+        <source>%1 unsent</source>
+        <translation>미전송 %1</translation>
+    </message>
+    <message>
+        <source>deduplicates</source>
+        <translation>중복 제거함</translation>
+    </message>
+    <message>
+        <source>does not deduplicate</source>
+        <translation>중복 제거 안 함</translation>
+    </message>
+    <message>
+        <source>the server lost power</source>
+        <translation>서버 전원 차단</translation>
+    </message>
+    <message>
+        <source>1 process</source>
+        <translation>프로세스 1개</translation>
+    </message>
+    <message>
+        <source>%1 processes</source>
+        <translation>프로세스 %1개</translation>
+    </message>
+    <message>
+        <source>%1, %2 killed</source>
+        <translation>%1, 강제 종료 %2개</translation>
+    </message>
+    <message>
+        <source>job</source>
+        <translation>작업</translation>
+    </message>
+    <message>
+        <source>record</source>
+        <translation>완료 기록</translation>
+    </message>
+    <message>
+        <source>message</source>
+        <translation>메시지</translation>
+    </message>
+    <message>
+        <source>%1 more: %2</source>
+        <translation>그 외 %1개: %2</translation>
+    </message>
+    <message>
+        <source>not committed</source>
+        <translation>커밋 안 됨</translation>
+    </message>
+    <message>
+        <source>in flight</source>
+        <translation>전송 중</translation>
+    </message>
+    <message>
+        <source>reply to %1, attempt %2</source>
+        <translation>%1의 %2 시도에 대한 응답</translation>
+    </message>
+    <message>
+        <source>request of %1, attempt %2</source>
+        <translation>%1의 %2 시도 요청</translation>
+    </message>
+    <message>
+        <source>holds the lock</source>
+        <translation>잠금 보유</translation>
+    </message>
+    <message>
+        <source>next: %1</source>
+        <translation>다음: %1</translation>
+    </message>
+    <message>
+        <source>Fold the diagram</source>
+        <translation>구성도 접기</translation>
+    </message>
+    <message>
+        <source>Uncover</source>
+        <translation>보이기</translation>
+    </message>
+    <message>
+        <source>Uncover the server (Ctrl+H)</source>
+        <translation>서버 보이기 (Ctrl+H)</translation>
+    </message>
+    <message>
+        <source>Cover</source>
+        <translation>가리기</translation>
+    </message>
+    <message>
+        <source>Cover the server (Ctrl+H)</source>
+        <translation>서버 가리기 (Ctrl+H)</translation>
+    </message>
+    <message>
+        <source>server</source>
+        <translation>서버</translation>
+    </message>
+    <message>
+        <source>Show the next client</source>
+        <translation>다음 클라이언트 보기</translation>
+    </message>
+    <message>
+        <source>Unfold the diagram</source>
+        <translation>구성도 펼치기</translation>
     </message>
 </context>
 <context>
@@ -12933,6 +13038,10 @@
     <message>
         <source>simulated power cut (worst outcome)</source>
         <translation>전원 차단 시뮬레이션(최악의 결과)</translation>
+    </message>
+    <message>
+        <source>lost replies: %L1</source>
+        <translation>응답 유실 %L1번</translation>
     </message>
 </context>
 <context>
@@ -14689,73 +14798,6 @@
     </message>
 </context>
 <context>
-    <name>retrylab::DeliveryBar</name>
-    <message>
-        <source>reply to client %1, attempt %2</source>
-        <translation>클라이언트 %1에 보낸 응답, %2 번째 시도</translation>
-    </message>
-    <message>
-        <source>client %1 request, attempt %2</source>
-        <translation>클라이언트 %1의 요청, %2 번째 시도</translation>
-    </message>
-    <message>
-        <source>Message in flight</source>
-        <translation>전송 중인 메시지</translation>
-    </message>
-    <message>
-        <source>In flight:</source>
-        <translation>전송 중인 메시지:</translation>
-    </message>
-    <message>
-        <source>Reply delayed:</source>
-        <translation>지연된 응답:</translation>
-    </message>
-    <message>
-        <source>Request delayed:</source>
-        <translation>지연된 요청:</translation>
-    </message>
-    <message>
-        <source>Reply in flight:</source>
-        <translation>응답 전송 중:</translation>
-    </message>
-    <message>
-        <source>Request in flight:</source>
-        <translation>요청 전송 중:</translation>
-    </message>
-    <message>
-        <source>Drop</source>
-        <translation>유실</translation>
-    </message>
-    <message>
-        <source>The message never arrives.</source>
-        <translation>메시지가 도착하지 않습니다.</translation>
-    </message>
-    <message>
-        <source>Duplicate</source>
-        <translation>복제</translation>
-    </message>
-    <message>
-        <source>The message arrives twice, as can happen on a real network.</source>
-        <translation>실제 네트워크에서 일어날 수 있듯이 메시지가 두 번 도착합니다.</translation>
-    </message>
-    <message>
-        <source>Delay</source>
-        <translation>지연</translation>
-    </message>
-    <message>
-        <source>The message stays in flight until you deliver it, for example after the retry or after the record expires.</source>
-        <translation>직접 전달할 때까지 메시지가 전송 중 상태로 남습니다. 재시도 후나 완료 기록 만료 후에 전달해 볼 수 있습니다.</translation>
-    </message>
-    <message>
-        <source>Deliver</source>
-        <translation>전달</translation>
-    </message>
-    <message>
-        <source>The message arrives now.</source>
-        <translation>메시지가 지금 도착합니다.</translation>
-    </message>
-</context>
-<context>
     <name>retrylab::DesignButton</name>
     <message>
         <source>Which design should I use?</source>
@@ -14983,6 +15025,17 @@
     <message>
         <source>Searching…</source>
         <translation>탐색 중…</translation>
+    </message>
+</context>
+<context>
+    <name>retrylab::DiagramView</name>
+    <message>
+        <source>Clients, workers and database file</source>
+        <translation>클라이언트, worker, 데이터베이스 파일</translation>
+    </message>
+    <message>
+        <source>Click a worker, a message or a client to act on it. F7 lists every action.</source>
+        <translation>worker, 메시지, 클라이언트를 클릭해 조작할 수 있습니다. F7을 누르면 모든 조작이 나옵니다.</translation>
     </message>
 </context>
 <context>
@@ -15778,16 +15831,8 @@ MIT 라이선스로 배포합니다. Qt는 GNU LGPL 버전 3에 따라 사용합
         <translation>재시도한 뒤의 결과 예측:</translation>
     </message>
     <message>
-        <source>Kill point</source>
-        <translation>종료 지점</translation>
-    </message>
-    <message>
         <source>a box is one commit</source>
         <translation>파란 상자 = 커밋 1회</translation>
-    </message>
-    <message>
-        <source>Failure</source>
-        <translation>장애</translation>
     </message>
     <message>
         <source>Kill</source>
@@ -15808,10 +15853,6 @@ MIT 라이선스로 배포합니다. Qt는 GNU LGPL 버전 3에 따라 사용합
     <message>
         <source>None</source>
         <translation>없음</translation>
-    </message>
-    <message>
-        <source>Run without a kill point</source>
-        <translation>종료 지점 없이 실행합니다</translation>
     </message>
     <message>
         <source>worst outcome of a run</source>
@@ -15836,6 +15877,22 @@ MIT 라이선스로 배포합니다. Qt는 GNU LGPL 버전 3에 따라 사용합
     <message>
         <source>harm occurs even without the kill</source>
         <translation>강제 종료가 없어도 피해가 생김</translation>
+    </message>
+    <message>
+        <source>Fault</source>
+        <translation>장애</translation>
+    </message>
+    <message>
+        <source>Lost reply</source>
+        <translation>응답 유실</translation>
+    </message>
+    <message>
+        <source>The worker finishes, but its reply never reaches the client.</source>
+        <translation>worker는 처리를 끝내지만 그 응답이 클라이언트에 도착하지 않습니다.</translation>
+    </message>
+    <message>
+        <source>Run without a fault</source>
+        <translation>장애 없이 실행합니다</translation>
     </message>
 </context>
 <context>
@@ -15883,6 +15940,10 @@ MIT 라이선스로 배포합니다. Qt는 GNU LGPL 버전 3에 따라 사용합
     <message>
         <source>%1. Outcome: %2.</source>
         <translation>%1. 결과: %2.</translation>
+    </message>
+    <message>
+        <source>Steps</source>
+        <translation>단계</translation>
     </message>
 </context>
 <context>
@@ -16023,6 +16084,10 @@ MIT 라이선스로 배포합니다. Qt는 GNU LGPL 버전 3에 따라 사용합
     <message>
         <source>Outcomes at each kill point</source>
         <translation>종료 지점별 결과</translation>
+    </message>
+    <message>
+        <source>What does the client know?</source>
+        <translation>클라이언트는 무엇을 알고 있을까?</translation>
     </message>
 </context>
 <context>
@@ -16900,6 +16965,13 @@ any level</source>
     </message>
 </context>
 <context>
+    <name>retrylab::ManualController</name>
+    <message>
+        <source>List the actions on the diagram</source>
+        <translation>구성도의 조작 목록 열기</translation>
+    </message>
+</context>
+<context>
     <name>retrylab::MessageBar</name>
     <message>
         <source>Exporting…</source>
@@ -17081,16 +17153,12 @@ any level</source>
 <context>
     <name>retrylab::OverviewView</name>
     <message>
-        <source>Press Run to see the clients, workers and database file here.</source>
-        <translation>‘실행’을 누르면 클라이언트, worker, 데이터베이스 파일이 여기에 나타납니다.</translation>
-    </message>
-    <message>
         <source>Requests</source>
         <translation>요청</translation>
     </message>
     <message>
-        <source>One cell for each request. Click one, or use the arrow keys, to see its trace. In traffic, the keys 1 to 9 kill a worker.</source>
-        <translation>한 칸이 요청 하나입니다. 칸을 클릭하거나 화살표 키로 고르면 그 요청의 트레이스가 보입니다. 트래픽에서는 1~9 키로 worker를 강제 종료합니다.</translation>
+        <source>One cell for each request. Click one, or use the arrow keys, to see its trace.</source>
+        <translation>칸 하나가 요청 하나입니다. 칸을 클릭하거나 화살표 키를 누르면 그 요청의 트레이스가 나옵니다.</translation>
     </message>
 </context>
 <context>
@@ -17223,6 +17291,14 @@ any level</source>
     <message>
         <source>Explain the result, under its trace</source>
         <translation>트레이스 아래에 결과 설명 표시</translation>
+    </message>
+    <message>
+        <source>Cover the server</source>
+        <translation>서버 가리기</translation>
+    </message>
+    <message>
+        <source>Show only what the clients know</source>
+        <translation>클라이언트가 아는 것만 보여 줍니다</translation>
     </message>
 </context>
 <context>
@@ -17544,17 +17620,6 @@ any level</source>
     </message>
 </context>
 <context>
-    <name>retrylab::QuestionDiagram</name>
-    <message>
-        <source>The email service deduplicates by message ID.</source>
-        <translation>메일 서비스가 메시지 번호로 중복을 제거합니다.</translation>
-    </message>
-    <message>
-        <source>The email service does not deduplicate.</source>
-        <translation>메일 서비스가 중복을 제거하지 않습니다.</translation>
-    </message>
-</context>
-<context>
     <name>retrylab::QuitPrompt</name>
     <message>
         <source>Your latest answers have not been saved.</source>
@@ -17587,93 +17652,6 @@ any level</source>
     <message>
         <source>You can save a copy to another folder, and load it later with File › Recover unsaved work.</source>
         <translation>다른 폴더에 사본을 저장해 두면 나중에 ‘파일 › 저장하지 않은 내용 복구’로 불러올 수 있습니다.</translation>
-    </message>
-</context>
-<context>
-    <name>retrylab::RaceBar</name>
-    <message>
-        <source>%1, operation %2</source>
-        <translation>%1, 연산 %2</translation>
-    </message>
-    <message>
-        <source>worker %1 (%2)</source>
-        <translation>worker %1(%2)</translation>
-    </message>
-    <message>
-        <source>It holds the write lock.</source>
-        <translation>쓰기 잠금을 잡고 있습니다.</translation>
-    </message>
-    <message>
-        <source>Kill worker %1 here</source>
-        <translation>여기서 worker %1 강제 종료</translation>
-    </message>
-    <message>
-        <source>Schedule: %1</source>
-        <translation>실행 순서: %1</translation>
-    </message>
-    <message>
-        <source>relay (%1)</source>
-        <translation>전달 프로세스(%1)</translation>
-    </message>
-    <message>
-        <source>There is nothing to choose. Click Step to continue.</source>
-        <translation>선택할 것이 없습니다. ‘한 단계’를 눌러 계속하세요.</translation>
-    </message>
-    <message>
-        <source>Who runs next?</source>
-        <translation>다음에 실행할 worker</translation>
-    </message>
-    <message>
-        <source>retries the lock</source>
-        <translation>잠금 재시도</translation>
-    </message>
-    <message>
-        <source>waiting for the lock</source>
-        <translation>잠금을 기다림</translation>
-    </message>
-    <message>
-        <source>%1 is waiting for another worker to release the write lock: %2</source>
-        <translation>%1: 다른 worker의 쓰기 잠금 해제 대기 중(%2)</translation>
-    </message>
-    <message>
-        <source>%1 executes its next step: %2</source>
-        <translation>%1: 다음 단계 실행(%2)</translation>
-    </message>
-    <message>
-        <source>More actions for worker %1</source>
-        <translation>worker %1의 추가 동작</translation>
-    </message>
-    <message>
-        <source>Time out the lock wait</source>
-        <translation>잠금 대기 타임아웃</translation>
-    </message>
-    <message>
-        <source>Client timers</source>
-        <translation>클라이언트 대기</translation>
-    </message>
-    <message>
-        <source>Trigger a client’s timeout or end its backoff</source>
-        <translation>클라이언트를 타임아웃시키거나 백오프를 끝냅니다</translation>
-    </message>
-    <message>
-        <source>Client %1 times out</source>
-        <translation>클라이언트 %1: 타임아웃</translation>
-    </message>
-    <message>
-        <source>Client %1 ends its backoff</source>
-        <translation>클라이언트 %1: 백오프 끝내기</translation>
-    </message>
-    <message>
-        <source>Clear</source>
-        <translation>해제</translation>
-    </message>
-    <message>
-        <source>The workers take turns in a recorded order.</source>
-        <translation>worker가 기록된 순서대로 실행됩니다.</translation>
-    </message>
-    <message>
-        <source>Let the workers run in their usual order</source>
-        <translation>worker를 기본 순서대로 실행합니다</translation>
     </message>
 </context>
 <context>
@@ -18904,6 +18882,14 @@ any level</source>
         <source>Also set: %1</source>
         <translation>함께 설정됨: %1</translation>
     </message>
+    <message>
+        <source>Clear the order</source>
+        <translation>순서 지우기</translation>
+    </message>
+    <message>
+        <source>Schedule: %1</source>
+        <translation>실행 순서: %1</translation>
+    </message>
 </context>
 <context>
     <name>retrylab::SetupColumn</name>
@@ -19014,6 +19000,10 @@ any level</source>
     <message>
         <source>Predict all points first</source>
         <translation>모든 지점을 먼저 예측하세요</translation>
+    </message>
+    <message>
+        <source>The level matters in a power cut, not for a lost reply.</source>
+        <translation>전원 차단에서만 차이가 납니다. 응답 유실과는 관계없습니다.</translation>
     </message>
 </context>
 <context>
@@ -19755,6 +19745,10 @@ any level</source>
         <source>A target is killed if it reaches the kill point.</source>
         <translation>대상이 종료 지점에 도달하면 강제 종료됩니다.</translation>
     </message>
+    <message>
+        <source>A target’s reply is lost.</source>
+        <translation>대상의 응답이 유실됩니다.</translation>
+    </message>
 </context>
 <context>
     <name>retrylab::TaskView</name>
@@ -19800,10 +19794,6 @@ any level</source>
     <message>
         <source>Lab time: %1</source>
         <translation>실험 시계: %1</translation>
-    </message>
-    <message>
-        <source>Click to drop, duplicate or delay this message.</source>
-        <translation>클릭하면 이 메시지를 유실, 복제 또는 지연시킬 수 있습니다.</translation>
     </message>
     <message>
         <source>Before the first row.</source>

@@ -251,8 +251,7 @@ void MainWindow::connectPages()
         m_tools->setReserved(m_whatIf, false);
         m_runMenu->insertActions(m_labRunPlace, lab->runActions());
         m_viewMenu->insertAction(m_labViewPlace, lab->panelAction(PanelToggles::Guarantees));
-        m_viewMenu->insertAction(m_labViewPlace, lab->panelAction(PanelToggles::Cover));
-        m_labActions = lab->runActions() << lab->panelAction(PanelToggles::Guarantees) << lab->panelAction(PanelToggles::Cover);
+        m_labActions = lab->runActions() << lab->panelAction(PanelToggles::Guarantees);
         // Deferred, because the other language's name loads another font.
         FirstPaint::then(*menuBar(), [this] { menuBar()->addAction(m_appearance->languageAction()); });
         menuBar()->update();

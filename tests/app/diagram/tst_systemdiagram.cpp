@@ -48,7 +48,8 @@ class TestSystemDiagram : public QObject
             if (event.kind == EventKind::StepDone) {
                 WorkerFacts &worker = workers[event.worker];
                 worker.holdsLock = event.facts->txn == protocol::TxnState::Write;
-                worker.uncommittedJobs = event.facts->inTransaction ? worker.uncommittedJobs + int(event.facts->job.has_value()) : 0;
+                worker.uncommittedJobs = event.facts->inTransaction ? worker.uncommittedJobs + int(event.facts->job.has_value())
+                                                                    : 0;
             }
             for (const int number : workers.keys()) {
                 const bool isEnd = event.kind == EventKind::Killed || event.kind == EventKind::WorkerEnded;
@@ -162,7 +163,8 @@ class TestSystemDiagram : public QObject
         QMap<qsizetype, Counts> counts;
         const auto count = [&] {
             const Moment &now = run.timeline().latest();
-            const bool isInsideStep = std::ranges::any_of(now.workers(), [](const WorkerStatus &one) { return one.isWorking() && one.op >= 0; });
+            const bool isInsideStep = std::ranges::any_of(now.workers(),
+                                                          [](const WorkerStatus &one) { return one.isWorking() && one.op >= 0; });
             if (isInsideStep || (now.hasLostPower() && !now.cut()))
                 return;
             const auto file = LabFile::open(run.file(), {now.experiment().file.journal, Synchronous::Off, 0});
@@ -223,7 +225,8 @@ private Q_SLOTS:
                 fault += "the file has other rows";
             if (textsOf(diagram) != textsOf(diagramAt(run.until(position), position)))
                 fault += "it reveals a later event";
-            QVERIFY2(fault.isEmpty(), qPrintable(QString("%1 at %2: %3").arg(fault).arg(position).arg(settingsSummary(experiment))));
+            QVERIFY2(fault.isEmpty(),
+                     qPrintable(QString("%1 at %2: %3").arg(fault).arg(position).arg(settingsSummary(experiment))));
         }
     }
 
@@ -270,7 +273,8 @@ private Q_SLOTS:
     {
         Experiment experiment = LabTest::experiment();
         experiment.firstTryDelayMs = 1000;
-        QCOMPARE(diagramAfter(LabTest().run(experiment), EventKind::ClientTimedOut).clients[0].messages[0].state, Message::Delayed);
+        QCOMPARE(diagramAfter(LabTest().run(experiment), EventKind::ClientTimedOut).clients[0].messages[0].state,
+                 Message::Delayed);
 
         experiment = LabTest::experiment();
         setClients(experiment, 3, ClientMode::DifferentRequests);

@@ -700,7 +700,7 @@ private Q_SLOTS:
     void onlyThePartsAskedFor()
     {
         const FigureContent &content = m_contents["killed before COMMIT"];
-        QCOMPARE(content.parts(), (QList{FigurePart::Rail, FigurePart::Inside, FigurePart::Timeline, FigurePart::Tables, FigurePart::Layers, FigurePart::Matrix, FigurePart::Why}));
+        QCOMPARE(content.parts(), (QList{FigurePart::Rail, FigurePart::Inside, FigurePart::Diagram, FigurePart::Timeline, FigurePart::Tables, FigurePart::Layers, FigurePart::Matrix, FigurePart::Why}));
         const double whole = Figure(content, options()).size().height();
         double sum = 0;
         for (FigurePart part : content.parts()) {

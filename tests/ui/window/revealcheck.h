@@ -2,6 +2,7 @@
 
 #include "export/textprobe.h"
 #include "views/durability/layersview.h"
+#include "views/timeline/diagramview.h"
 #include "views/timeline/overviewview.h"
 #include "views/timeline/timelineview.h"
 #include "views/trace/traceview.h"
@@ -22,6 +23,10 @@ public:
         QStringList problems;
         QMap<QString, QRectF> places = placesOfTables(page);
         if (const auto *diagram = page.findChild<TimelineView *>(); diagram->isVisible()) {
+            if (std::exchange(m_isFolded, diagram->diagramView().isFolded()) != m_isFolded) // At the verdict.
+                m_places.removeIf([](const QMap<QString, QRectF>::iterator &place) {
+                    return place.key().startsWith(u"row") || place.key().startsWith(u"cell");
+                });
             places.insert(placesOfCells(diagram->overview()));
             places.insert(placesOfRows(diagram->traceView()));
             problems += hintsIn(*diagram, run);
@@ -120,6 +125,7 @@ private:
 
     std::pair<int, QList<int>> m_view; ///< The first row in view, and the traced requests.
     QMap<QString, QRectF> m_places;
+    bool m_isFolded = false;
 };
 
 } // namespace retrylab

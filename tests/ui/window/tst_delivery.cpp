@@ -65,7 +65,8 @@ private Q_SLOTS:
         run();
         diagram().unfold();
         QVERIFY(!offers("Drop")); // Nothing is in flight, but the reply that has arrived can be dropped after all.
-        QVERIFY(diagram().choose([](const DiagramAction &action) { return action.is(Choice::Kind::Loss) && action.choice.ofReply; }));
+        QVERIFY(
+            diagram().choose([](const DiagramAction &action) { return action.is(Choice::Kind::Loss) && action.choice.ofReply; }));
         QTRY_COMPARE(currentRow(), "worker 2: NEW: job 1, reply lost");
         press("run");
         settle();

@@ -87,7 +87,7 @@ class TestProjector : public QObject, private WindowTest
         // The run controls of a what-if take their room from the picture.
         const int below = m_window->height() - picture->mapTo(m_window.get(), QPoint()).y();
         const int room = isShown("designs") ? below : std::min(below, picture->height());
-        const bool onlyAsks = isAsking() && !isShown("designs") && !diagram().isVisible();
+        const bool onlyAsks = isAsking() && !isShown("designs") && m_window->view().findChild<StepDiagram *>()->isVisible();
         if (picture->isVisible() && room * 100 < m_window->height() * (onlyAsks ? 55 : 70))
             problems << QStringLiteral("the picture has only %1% of the height").arg(room * 100 / m_window->height());
         for (const StepDiagram *steps : picture->findChildren<StepDiagram *>()) {
@@ -184,7 +184,7 @@ class TestProjector : public QObject, private WindowTest
             QCOMPARE(label("caption"), scenario.caption());
             for (const char *name : {"slideSettings", "countHands", "goOnUnasked", "reconcile"})
                 QVERIFY2(!isShown(name), name);
-            QVERIFY(!diagram().overview().scene().texts().contains(TimelineText::tr("Kill")));
+            QVERIFY(!diagram().diagramView().scene().scene.texts().contains(TimelineText::tr("Kill")));
             QCOMPARE(isShown("headline"), isAsking());
             QCOMPARE(isShown("caption"), showsSteps || !isAsking());
             inspectRun(step + '-' + QString::number(presses), reveal);
@@ -300,10 +300,8 @@ private Q_SLOTS:
                 savePicture("own-end");
                 m_problems += reveal.problemsAtNextStop(m_window->view(), playback.timeline());
             }
-            const Scene &scene = diagram().overview().scene();
-            QVERIFY(scene.texts().filter("worst of").isEmpty());
-            if (diagram().overview().isVisible()) // Nothing is under way any more.
-                QCOMPARE(std::ranges::count(scene.shapes, SceneShape::Kind::Arrow, &SceneShape::kind), 0);
+            QVERIFY(diagram().overview().scene().texts().filter("worst of").isEmpty());
+            QVERIFY(diagram().diagramView().isFolded());
         }
     }
 
@@ -332,7 +330,7 @@ private Q_SLOTS:
         QTRY_VERIFY(isAsking());
         QVERIFY(!isShown("designs") && !isShown("tools") && !isShown("code"));
         QVERIFY(!find<QToolButton>("showExplanationButton")->isEnabled());
-        QVERIFY(label("caption").contains("The email service deduplicates by message ID.") && !isShown("emailService"));
+        QVERIFY(label("caption").contains("The email service deduplicates by message ID."));
         QVERIFY(!isShown("showCodeButton"));
         QTest::mouseMove(m_window->windowHandle(), {300, 300});
         click<QToolButton>("showCodeButton");
@@ -359,8 +357,7 @@ private Q_SLOTS:
         key(Qt::Key_PageDown);
         QTRY_VERIFY(!now().experiment().receiverRecognises && isAsking());
         QVERIFY(!isShown("why"));
-        QVERIFY(isShown("emailService"));
-        QCOMPARE(label("emailService"), "The email service does not deduplicate.");
+        QVERIFY(!diagram().diagramView().scene().scene.texts().filter("does not deduplicate").isEmpty());
         inspect("what-if-question");
         QTRY_VERIFY(!m_window->view().awaitsResults());
         for (RevealCheck reveal; !now().hasEnded();) { // The lecture has no recording of this run.

@@ -64,8 +64,8 @@ void moveInto(QBoxLayout &layout, int index, QWidget *widget)
 
 LabLayout::LabLayout(QWidget &page, const Columns &columns, const ExperimentModel &settings, PanelToggles &toggles)
     : m_page(page), m_columns(columns), m_settings(settings), m_toggles(toggles), m_presentedHeader(new QWidget),
-      m_bars(new QWidget), m_middle(new QWidget), m_sidebar(new QWidget), m_content(new QWidget),
-      m_stage(new QHBoxLayout), m_splitter(new PageSplitter(Qt::Horizontal))
+      m_bars(new QWidget), m_middle(new QWidget), m_sidebar(new QWidget), m_content(new QWidget), m_stage(new QHBoxLayout),
+      m_splitter(new PageSplitter(Qt::Horizontal))
 {
     makePageLayout(*m_presentedHeader);
     makeColumnLayout(*m_sidebar)->addWidget(columns.drawer);
@@ -353,8 +353,8 @@ void LabLayout::updateVisibility()
     tables->setParts(slide.showsTables && !layersReplaceTables, showsLayers);
     const bool presentsTables = showsRun && m_view != View::Question && !showsGrid && (slide.showsTables || showsLayers);
     tables->setVisible(m_isPresenting ? presentsTables : showsRun);
-    m_middle->setVisible(slide.showsTimeline || isCovered || !showsTrace || m_toggles.isOpen(PanelToggles::Explanation) || showsMore ||
-                         tables->isHidden());
+    m_middle->setVisible(slide.showsTimeline || isCovered || !showsTrace || m_toggles.isOpen(PanelToggles::Explanation) ||
+                         showsMore || tables->isHidden());
 
     if (m_caption) {
         m_caption->setTogglesShown(showsRun);

@@ -359,7 +359,7 @@ void LabView::setRunAction(QAction *run)
 
 QList<QAction *> LabView::runActions() const
 {
-    return m_columns.trace->playbackBar().playbackActions() << m_manual.menuAction() << m_columns.tables->deleteAction();
+    return m_columns.trace->playbackBar().playbackActions() << m_columns.tables->deleteAction();
 }
 
 PageView::ToolbarPlace LabView::toolbarPlace() const

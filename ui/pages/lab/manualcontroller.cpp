@@ -67,8 +67,7 @@ ManualController::ManualController(LabSession &session, const ExperimentModel &s
 
 void ManualController::retranslate()
 {
-    m_menu->setText(tr("Act on the diagram…"));
-    m_menu->setToolTip(tr("Step or kill a worker, or drop, duplicate or delay a message"));
+    m_menu->setText(tr("List the actions on the diagram"));
 }
 
 bool ManualController::isAtLiveEnd() const

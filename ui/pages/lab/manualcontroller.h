@@ -27,9 +27,7 @@ public:
     ManualController(LabSession &session, const ExperimentModel &settings, PlaybackModel &playback,
                      const PredictionController &predictions, PanelToggles &toggles, TraceColumn &column);
 
-    /// Opens the menu of all actions on the diagram.
-    QAction *menuAction() const { return m_menu; }
-    /// That one, and those that step a worker by its number.
+    /// One opens the menu of all actions on the diagram, and the others step a worker by its number.
     QList<QAction *> keyActions() const { return QList{m_menu} + m_steps; }
     void retranslate();
 

@@ -33,9 +33,9 @@ constexpr std::array kTabPanels{std::pair(TraceColumn::Code, PanelToggles::Code)
 TraceColumn::TraceColumn(PlaybackModel &playback, PanelToggles &toggles, const RunViewer &viewer)
     : m_playback(playback), m_toggles(toggles), m_headline(new HeadlineBar), m_header(new QVBoxLayout), m_tabRow(new QWidget),
       m_storage(new QWidget), m_outcomeArea(new QWidget), m_tabs(new QTabBar), m_histogram(new LinkButton("histogram")),
-      m_earlier(new LinkButton("earlierRuns")), m_compare(new LinkButton("comparePrevious")),
-      m_timeline(viewer.timelineView()), m_code(new CodePanel), m_layers(new LayersView), m_outcomes(new CutOutcomeList),
-      m_grid(new LevelGridView), m_gridArea(new QScrollArea), m_bar(new PlaybackBar(playback, viewer.slider()))
+      m_earlier(new LinkButton("earlierRuns")), m_compare(new LinkButton("comparePrevious")), m_timeline(viewer.timelineView()),
+      m_code(new CodePanel), m_layers(new LayersView), m_outcomes(new CutOutcomeList), m_grid(new LevelGridView),
+      m_gridArea(new QScrollArea), m_bar(new PlaybackBar(playback, viewer.slider()))
 {
     m_tabs->setObjectName(u"labTabs"_s);
     m_tabs->setDocumentMode(true);

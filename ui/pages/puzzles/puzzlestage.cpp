@@ -69,9 +69,8 @@ PuzzleStage::PuzzleStage()
     page->addLayout(m_body, 1);
     page->addWidget(m_keys);
     connect(trace, &TimelineView::actionChosen, this, [this](const DiagramAction &action) { Q_EMIT chosen(action.choice); });
-    connect(&m_viewer, &RunViewer::positionPicked, this, [this, trace](qsizetype count) {
-        trace->setOffers(count == m_viewer.eventCount() ? m_offers : DiagramOffers());
-    });
+    connect(&m_viewer, &RunViewer::positionPicked, this,
+            [this, trace](qsizetype count) { trace->setOffers(count == m_viewer.eventCount() ? m_offers : DiagramOffers()); });
     connect(m_tabs, &QTabBar::currentChanged, this, &PuzzleStage::arrange);
     connect(m_header->verticalScrollBar(), &QScrollBar::rangeChanged, this, [this](int, int end) {
         m_header->verticalScrollBar()->setValue(m_hints->isHidden() && !m_hasMoved ? 0 : end); // The end is what changes.
@@ -103,10 +102,13 @@ void PuzzleStage::setLimits(const QStringList &limits, bool hasMoved)
 
 void PuzzleStage::setRecording(const Recording &recording, const QList<Choice> &choices)
 {
+    TimelineView &view = *m_viewer.timelineView();
+    const std::optional<bool> foldChoice = m_offers.choices.isEmpty() ? std::nullopt : view.foldChoice();
     m_viewer.showRecording(recording);
+    view.setFoldChoice(choices.isEmpty() ? true : foldChoice);
     const bool cutsPower = recording.experiment.fault.cutsPower() && !m_viewer.timeline().latest().cut();
     m_offers = {.choices = choices, .cutsPower = cutsPower, .isStepping = true};
-    m_viewer.timelineView()->setOffers(m_offers);
+    view.setOffers(m_offers);
     m_guide->setExperiment(recording.experiment);
     for (QTableView *table : findChildren<QTableView *>())
         table->setFocusPolicy(Qt::TabFocus);

@@ -99,8 +99,9 @@ PuzzleView::PuzzleView(const QString &workerProgram)
 
     connect(&m_session, &PuzzleSession::changed, this, &PuzzleView::takeState);
     connect(m_column->board(), &PuzzleBoard::moveChosen, &m_session, &PuzzleSession::play);
-    connect(m_stage, &PuzzleStage::chosen, this,
-            [this](const Choice &choice) { m_session.play({PuzzleMove::Kind::Transition, choice}); });
+    connect(m_stage, &PuzzleStage::chosen, this, [this](const Choice &choice) {
+        m_session.play({PuzzleMove::Kind::Transition, choice});
+    });
     connect(m_continue, &QPushButton::clicked, this, [this] {
         if (const auto move = nextMove())
             m_session.play(*move);

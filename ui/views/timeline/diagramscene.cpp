@@ -13,7 +13,10 @@ namespace {
 
 // In lines of text.
 constexpr qreal kDiagramWidth = 35, kServerHeading = 1.45, kSlimRow = 1.45, kServiceRow = 2.1, kDiagramGap = 0.25;
-constexpr qreal kUsualClient = 2.55, kUsualWorker = 3.6, kUsualRelay = 2.55, kLeastFile = 3.6, kTallestBox = 7, kUsualHeight = 8.6;
+constexpr qreal kUsualClient = 2.55, kUsualWorker = 3.6, kUsualRelay = 2.55, kLeastFile = 3.6, kTallestBox = 7,
+                kUsualHeight = 8.6;
+
+constexpr int kMaxClientsWithButtons = 3;
 
 // Shares of the width.
 constexpr qreal kClientsEnd = 0.225, kServerStart = 0.455;
@@ -149,14 +152,17 @@ private:
     QRectF addServerFrame(const QRectF &frame)
     {
         const bool isCovered = m_diagram.isCovered, isOff = m_diagram.isPowerOff;
-        m_canvas.add({.kind = SceneShape::Kind::Frame, .tone = isOff ? Tone::Bad : Tone::Faint, .rect = frame, .isDashed = isOff});
+        m_canvas.add(
+            {.kind = SceneShape::Kind::Frame, .tone = isOff ? Tone::Bad : Tone::Faint, .rect = frame, .isDashed = isOff});
         QRectF heading(frame.left() + 2 * m_gap, frame.top(), frame.width() - 3 * m_gap, m_em * kServerHeading);
         if (m_options.canFold)
             addControl(DiagramAction::Kind::Fold, u"▴"_s, TimelineText::tr("Fold the diagram"), heading);
         if (m_options.offers.canCover && isCovered)
-            addControl(DiagramAction::Kind::Cover, TimelineText::tr("Uncover"), TimelineText::tr("Uncover the server"), heading);
+            addControl(DiagramAction::Kind::Cover, TimelineText::tr("Uncover"), TimelineText::tr("Uncover the server (Ctrl+H)"),
+                       heading);
         else if (m_options.offers.canCover)
-            addControl(DiagramAction::Kind::Cover, TimelineText::tr("Cover"), TimelineText::tr("Cover the server"), heading);
+            addControl(DiagramAction::Kind::Cover, TimelineText::tr("Cover"), TimelineText::tr("Cover the server (Ctrl+H)"),
+                       heading);
         const QString title = isOff ? u"✕ "_s + TimelineText::tr("the server lost power") : TimelineText::tr("server");
         m_canvas.addText({title, isOff ? Tone::Bad : Tone::Dim}, heading);
         const qreal gutter = m_em * (m_diagram.clients.size() > 2 ? 1.8 : 0.6);
@@ -305,8 +311,8 @@ private:
             m_canvas.addCard({box, service.isDown ? Tone::Bad : usual, {service.name}, service.status});
             if (service.caller >= 0) {
                 const QPointF exit(m_boxes.value(service.caller).center().x(), row.top());
-                addLine({exit, QPointF(std::clamp(exit.x(), box.left() + m_em, box.right() - m_em), box.top())}, Tone::Transaction,
-                        SceneShape::Kind::Arrow);
+                addLine({exit, QPointF(std::clamp(exit.x(), box.left() + m_em, box.right() - m_em), box.top())},
+                        Tone::Transaction, SceneShape::Kind::Arrow);
             }
             box.translate(pitch, 0);
         }
@@ -345,8 +351,10 @@ private:
             card.titles << client.name;
         if (hasOthers)
             card.titles << QString::number(client.number + 1);
-        m_canvas.addTarget({box, client.name, joinedParts({client.status, client.note}),
-                            isOfRun ? actionsOf(client, m_options.offers) : QList<DiagramAction>(), 0});
+        const QList<DiagramAction> actions = isOfRun ? actionsOf(client, m_options.offers) : QList<DiagramAction>();
+        if (m_options.showsControls && m_options.offers.isStepping && m_diagram.clients.size() <= kMaxClientsWithButtons)
+            card.buttons = actions.mid(1);
+        m_canvas.addTarget({box, client.name, joinedParts({client.status, client.note}), actions, 0});
         m_canvas.addCard(card);
     }
 

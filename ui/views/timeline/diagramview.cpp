@@ -16,7 +16,7 @@ namespace retrylab {
 
 namespace {
 
-constexpr int kTravelMs = 220;            ///< Less than one step at the usual speed.
+constexpr int kTravelMs = 220;             ///< Less than one step at the usual speed.
 constexpr qsizetype kMaxTravelEvents = 40; ///< After a longer jump, the two diagrams have too little in common.
 constexpr qreal kLeastDiagramScale = 0.9, kLeastPresentedDiagramScale = 0.7, kMostDiagramScale = 1.5;
 constexpr qreal kPresentedFoldedScale = 0.8;
@@ -220,8 +220,8 @@ bool DiagramView::event(QEvent *event)
     case QEvent::ToolTip: {
         const auto *help = static_cast<QHelpEvent *>(event);
         const DiagramTarget target = targetAt(help->pos());
-        const QString text = target.isButton ? QString() : (target.name + u'\n' + target.description).trimmed();
-        QToolTip::showText(help->globalPos(), text, this);
+        QToolTip::showText(help->globalPos(), target.isButton ? QString() : (target.name + u'\n' + target.description).trimmed(),
+                           this);
         return true;
     }
     case QEvent::Leave: setPointer(std::nullopt); break;
@@ -239,7 +239,7 @@ bool DiagramView::event(QEvent *event)
 void DiagramView::retranslate()
 {
     setAccessibleName(tr("Clients, workers and database file"));
-    setWhatsThis(tr("Click a worker, a message or a client to act on it. Or choose one with the arrow keys, and press Enter."));
+    setWhatsThis(tr("Click a worker, a message or a client to act on it. F7 lists every action."));
 }
 
 } // namespace retrylab

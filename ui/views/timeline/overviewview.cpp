@@ -142,8 +142,7 @@ void OverviewView::mousePressEvent(QMouseEvent *event)
 void OverviewView::mouseMoveEvent(QMouseEvent *event)
 {
     const SceneShape *shape = scene().shapeAt(event->position() - origin());
-    setCursor(shape && (shape->toolTip.isEmpty() || shape->source.row >= 0) ? Qt::PointingHandCursor
-                                                                                                         : Qt::ArrowCursor);
+    setCursor(shape && (shape->toolTip.isEmpty() || shape->source.row >= 0) ? Qt::PointingHandCursor : Qt::ArrowCursor);
 }
 
 void OverviewView::keyPressEvent(QKeyEvent *event)

@@ -13,12 +13,12 @@ struct RunPicture
 {
     const TimelineModel *model = nullptr;
     qsizetype position = RunTrace::end;
-    bool hidesLaterRows = false;   ///< Otherwise the rows after `position` are there to be selected.
-    bool followsRun = false;       ///< The window shows each event as it comes.
-    int selectedRequest = -1;      ///< By its number in the assessment.
-    int selectedClient = -1;       ///< In a race.
-    int expectedRequest = -1;      ///< The default of a presented run, whose trace must not change between clicks.
-    bool hidesOutcomes = false;    ///< A question is open.
+    bool hidesLaterRows = false;  ///< Otherwise the rows after `position` are there to be selected.
+    bool followsRun = false;      ///< The window shows each event as it comes.
+    int selectedRequest = -1;     ///< By its number in the assessment.
+    int selectedClient = -1;      ///< In a race.
+    int expectedRequest = -1;     ///< The default of a presented run, whose trace must not change between clicks.
+    bool hidesOutcomes = false;   ///< A question is open.
     bool hasLargeDiagram = false; ///< Its clients then stand for the cells of a few requests.
     TrafficOptions traffic = {};
     TraceOptions traceOptions = {};

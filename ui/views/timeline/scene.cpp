@@ -32,8 +32,7 @@ void Scene::translate(qreal dy)
 const SceneShape *Scene::shapeAt(const QPointF &pixel) const
 {
     for (auto shape = shapes.crbegin(); shape != shapes.crend(); ++shape) {
-        const bool responds = shape->source.row >= 0 || shape->kind == SceneShape::Kind::Link ||
-                              !shape->toolTip.isEmpty();
+        const bool responds = shape->source.row >= 0 || shape->kind == SceneShape::Kind::Link || !shape->toolTip.isEmpty();
         if (responds && shape->rect.contains(pixel / scale))
             return &*shape;
     }

@@ -22,7 +22,7 @@ struct ShapeSource
 struct SceneShape
 {
     enum class Kind : quint8 {
-        Box,   ///< A rounded rectangle, with optional text.
+        Box, ///< A rounded rectangle, with optional text.
         Button,
         Pill, ///< A filled Box, with its text in the background colour.
         Cylinder,

@@ -19,7 +19,8 @@ namespace {
 constexpr int kRefreshMs = 250;                      ///< Numbers that change more often cannot be read.
 constexpr int kFastRefreshMs = 100, kFastBatch = 40; ///< For runs that deliver this many events at a time.
 // In lines of text.
-constexpr qreal kLargeDiagramHeight = 14.7, kSimpleDiagramHeight = 11.5, kUsualDiagramWidth = 36, kLeastHeightForLargeDiagram = 11;
+constexpr qreal kLargeDiagramHeight = 14.7, kSimpleDiagramHeight = 11.5, kUsualDiagramWidth = 36,
+                kLeastHeightForLargeDiagram = 11;
 constexpr qreal kMostDiagramShare = 0.56; ///< Of the view's height, if something stands below it.
 } // namespace
 
@@ -215,7 +216,12 @@ void TimelineView::act(const DiagramAction &action)
         Q_EMIT actionChosen(action);
         return;
     }
-    m_wantsFolded = !isFolded();
+    setFoldChoice(!isFolded());
+}
+
+void TimelineView::setFoldChoice(std::optional<bool> isFolded)
+{
+    m_wantsFolded = isFolded;
     invalidate();
 }
 
@@ -333,18 +339,18 @@ void TimelineView::refreshDiagram() const
         return;
     const SystemDiagram diagram = m_picture.diagram();
     const bool hasRun = !m_picture.isBeforeFirstRun();
-    const bool canFold = hasRun && !m_isCovered && (m_wantsFolded || showsEnd());
     m_diagram->setDiagram(m_isCovered ? diagram.covered() : diagram,
                           {.offers = m_offers,
                            .selectedClient = m_isCovered ? -1 : m_picture.tracedClient(),
                            .isFolded = isFolded(),
-                           .canFold = canFold,
+                           .canFold = hasRun && !m_isCovered,
                            .showsControls = m_showsControls,
                            .isPresented = m_picture.hidesLaterRows},
                           m_isAnimated);
     const qreal em = fontMetrics().height();
     const bool isSimple = diagram.clients.size() == 1 && diagram.services.isEmpty();
-    const qreal usual = (isSimple ? kSimpleDiagramHeight : kLargeDiagramHeight) * em * std::max(1.0, width() / (kUsualDiagramWidth * em));
+    const qreal usual = (isSimple ? kSimpleDiagramHeight : kLargeDiagramHeight) * em *
+                        std::max(1.0, width() / (kUsualDiagramWidth * em));
     const bool isAlone = m_isCovered || !hasRun || (m_picture.hidesLaterRows && position() <= 1);
     const qreal large = std::min(usual, contentsRect().height() * (isAlone ? 1 : kMostDiagramShare));
     m_diagram->setWantedHeight(m_diagram->isFolded() ? m_diagram->foldedHeight() : int(large));

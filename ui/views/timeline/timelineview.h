@@ -62,6 +62,9 @@ public:
     /// Shows only what the clients know.
     void setCovered(bool isCovered);
     void setAnimated(bool isAnimated) { m_isAnimated = isAnimated; }
+    /// By default, the diagram folds at the verdict. Another run returns to that.
+    void setFoldChoice(std::optional<bool> isFolded);
+    std::optional<bool> foldChoice() const { return m_wantsFolded; }
     void omitDiagram() { m_hasDiagram = false; }
     /// For an audience, the text is large, and the rows after the position are hidden.
     void setPresented(bool isPresented);
@@ -125,7 +128,7 @@ private:
     qsizetype m_expectedRequests = 0;
     int m_askedRequest = -1;
     DiagramOffers m_offers;
-    std::optional<bool> m_wantsFolded; ///< The user's choice for this run.
+    std::optional<bool> m_wantsFolded;
     bool m_hasDiagram = true, m_showsControls = true, m_isCovered = false, m_isAnimated = false;
     mutable bool m_isStale = true;
     DiagramView *m_diagram;

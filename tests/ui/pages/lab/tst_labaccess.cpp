@@ -85,9 +85,9 @@ private Q_SLOTS:
             return std::ranges::any_of(
                 kinds, [&](const QString &kind) { return !QStringList(tips[kind].values()).filter(part).isEmpty(); });
         };
-        for (const auto &[className, part] : {std::pair("TraceView", kPayload), std::pair("TraceView", "Process ID"),
-                                              std::pair("OverviewView", kPayload), std::pair("DiagramView", "killed"),
-                                              std::pair("QTableView", kPayload), std::pair("Button", "Changed settings:\n")})
+        for (const auto &[className, part] :
+             {std::pair("TraceView", kPayload), std::pair("TraceView", "Process ID"), std::pair("OverviewView", kPayload),
+              std::pair("DiagramView", "killed"), std::pair("QTableView", kPayload), std::pair("Button", "Changed settings:\n")})
             QVERIFY2(hasTip(className, part), qPrintable(QString(className) + ": " + part));
         for (const QWidget *window : QApplication::topLevelWidgets()) {
             if (window->inherits("QTipLabel"))

@@ -32,7 +32,8 @@ class TestLabDiagram : public QObject, WindowTest
         while (!isThere() && !QTest::currentTestFailed()) {
             const int events = now().experiment().clients > 0 ? now().eventCount() : 0;
             press("step");
-            QTRY_VERIFY(now().experiment().clients > 0 && now().eventCount() > events && !m_window->session().choices().isEmpty());
+            QTRY_VERIFY(now().experiment().clients > 0 && now().eventCount() > events &&
+                        !m_window->session().choices().isEmpty());
         }
     }
     void finish()
@@ -157,7 +158,8 @@ private Q_SLOTS:
         QVERIFY(diagram().choose(DiagramReader::ofKind(DiagramAction::Kind::Cover)));
         QString seen;
         const QObject context;
-        connect(&playback(), &PlaybackModel::momentChanged, &context, [&] { seen += visibleText(); }, Qt::QueuedConnection);
+        connect(
+            &playback(), &PlaybackModel::momentChanged, &context, [&] { seen += visibleText(); }, Qt::QueuedConnection);
         almostFullSpeed();
         press("run");
         settle(); // It asks nothing.

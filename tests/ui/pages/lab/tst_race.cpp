@@ -184,7 +184,7 @@ private Q_SLOTS:
     /// Five actions: Race, Step, one click on each worker, and Resume.
     void aClickOnTheFirstWorkerSendsTheOtherRequests()
     {
-        open();
+        openWindow({1366, 768});
         chooseClients(u"same");
         press("step");
         for (const int number : {1, 2}) {

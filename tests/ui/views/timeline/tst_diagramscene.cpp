@@ -55,7 +55,9 @@ class TestDiagramScene : public QObject
         model.update();
         const SystemDiagram before = model.diagramAt(positions.first, {}, -1);
         const DiagramOptions options{.size = {680, 280}, .before = &before, .progress = progress};
-        QList<SceneShape> shapes = layOutDiagram(model.diagramAt(positions.second, {}, -1), SceneFont(QApplication::font()), options).scene.shapes;
+        QList<SceneShape> shapes = layOutDiagram(model.diagramAt(positions.second, {}, -1), SceneFont(QApplication::font()),
+                                                 options)
+                                       .scene.shapes;
         shapes.removeIf([&text](const SceneShape &shape) { return shape.text != text || shape.kind == SceneShape::Kind::Text; });
         return shapes.size() == 1 ? shapes[0].rect.center() : QPointF();
     }

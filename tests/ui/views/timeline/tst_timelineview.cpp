@@ -133,7 +133,7 @@ private Q_SLOTS:
         const TraceReader trace(&view);
         QSignalSpy requests(&view, &TimelineView::requestPicked);
         QVERIFY(!trace.view().isVisible());
-        const QImage unselected = view.grab().toImage();
+        const QImage unselected = view.overview().grab().toImage();
         trace.clickShape(trace.cells().value(1));
         QCOMPARE(requests.takeFirst(), QVariantList{1});
         QVERIFY(trace.view().isVisible() && trace.captions().contains("COMMIT") && trace.captions().contains("NEW: job 2"));
@@ -141,8 +141,8 @@ private Q_SLOTS:
         trace.clickShape(shapesWith(view.overview().scene(), "All requests").value(0));
         QCOMPARE(requests.takeFirst(), QVariantList{-1});
         QVERIFY(!trace.view().isVisible());
-        const QRect inside = view.rect().adjusted(4, 4, -4, -4); // Without the focus ring.
-        QCOMPARE(view.grab().toImage().copy(inside), unselected.copy(inside));
+        const QRect inside = view.overview().rect().adjusted(4, 4, -4, -4); // Without the focus ring.
+        QCOMPARE(view.overview().grab().toImage().copy(inside), unselected.copy(inside));
     }
 
     void keysAndScreenReadersReachEveryRequest()

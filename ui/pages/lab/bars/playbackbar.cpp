@@ -14,9 +14,8 @@ using namespace Qt::StringLiterals;
 namespace retrylab {
 
 PlaybackBar::PlaybackBar(PlaybackModel &playback, QSlider *slider)
-    : m_playback(playback), m_backToLive(new QPushButton), m_toResult(new QPushButton),
-      m_resume(new QPushButton), m_slider(slider), m_controls(new QWidget), m_forward(new QAction(this)),
-      m_replay(new QAction(this))
+    : m_playback(playback), m_backToLive(new QPushButton), m_toResult(new QPushButton), m_resume(new QPushButton),
+      m_slider(slider), m_controls(new QWidget), m_forward(new QAction(this)), m_replay(new QAction(this))
 {
     m_backToLive->setObjectName(u"backToLive"_s);
     m_toResult->setObjectName(u"backToResult"_s);

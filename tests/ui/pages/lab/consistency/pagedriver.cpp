@@ -22,13 +22,11 @@ namespace {
 /// Null for any other name.
 DiagramReader::Filter diagramActionNamed(const QString &name)
 {
-    const QHash<QString, DiagramReader::Filter> actions{{"loseMessage", DiagramReader::inFlight("Drop")},
-                                                        {"doubleMessage", DiagramReader::inFlight("Duplicate")},
-                                                        {"holdMessage", DiagramReader::inFlight("Delay")},
-                                                        {"letMessageArrive", DiagramReader::inFlight("Deliver")},
-                                                        {"stepWorker1", DiagramReader::on(Choice::Kind::Step, 0)},
-                                                        {"stepWorker2", DiagramReader::on(Choice::Kind::Step, 1)},
-                                                        {"killWorker1", DiagramReader::on(Choice::Kind::Kill, 0)}};
+    const QHash<QString, DiagramReader::Filter> actions{
+        {"loseMessage", DiagramReader::inFlight("Drop")},          {"doubleMessage", DiagramReader::inFlight("Duplicate")},
+        {"holdMessage", DiagramReader::inFlight("Delay")},         {"letMessageArrive", DiagramReader::inFlight("Deliver")},
+        {"stepWorker1", DiagramReader::on(Choice::Kind::Step, 0)}, {"stepWorker2", DiagramReader::on(Choice::Kind::Step, 1)},
+        {"killWorker1", DiagramReader::on(Choice::Kind::Kill, 0)}};
     return actions.value(name);
 }
 
