@@ -12906,11 +12906,11 @@
     </message>
     <message>
         <source>reply to %1, attempt %2</source>
-        <translation>%1의 %2 시도에 대한 응답</translation>
+        <translation>%1의 %2 번째 시도에 대한 응답</translation>
     </message>
     <message>
         <source>request of %1, attempt %2</source>
-        <translation>%1의 %2 시도 요청</translation>
+        <translation>%1의 %2 번째 요청</translation>
     </message>
     <message>
         <source>holds the lock</source>
