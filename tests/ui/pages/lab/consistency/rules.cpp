@@ -228,8 +228,9 @@ void PageCheck::checkTraceItem(const VisiblePage::TraceItem &item)
 {
     static const QRegularExpression counts("(\\d+) jobs?, (\\d+) records?"), crash("\\b(killed|power cut)\\b"),
         reply("\\b(NEW|REPLAY|BUSY|IN_PROGRESS|KEY_TAKEN|EXPIRED)\\b");
+    const int first = item.countsOtherClients ? 0 : item.event;
     const auto isOwnEvent = [&](const QList<EventKind> &kinds) {
-        return std::ranges::any_of(m_page.run.events.mid(item.event, item.lastEvent - item.event + 1), [&](const Event &event) {
+        return std::ranges::any_of(m_page.run.events.mid(first, item.lastEvent - first + 1), [&](const Event &event) {
             return kinds.contains(event.kind) && (item.tryNo == 0 || item.client < 0 || event.client < 0 ||
                                                   (event.client == item.client && event.tryNo == item.tryNo) ||
                                                   item.text.contains(QRegularExpression("(attempts|deliveries) \\d+ to")));

@@ -116,7 +116,7 @@ void readTrace(const TraceReader &trace, VisiblePage &page)
     page.countsOwnRows = trace.laneTitles().contains("this request’s rows");
     for (const TraceRow &row : trace.rows())
         page.trace.append({row.text(page.position), row.event, row.lastEvent, row.client, row.attempt,
-                           row.isHighlighted() && row.provenAt <= page.position});
+                           row.isHighlighted() && row.provenAt <= page.position, row.kind == TraceRow::Kind::Others});
 }
 
 void readOpenTab(const QWidget &view, VisiblePage &page)

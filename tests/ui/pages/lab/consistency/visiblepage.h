@@ -39,6 +39,7 @@ struct VisiblePage
         int client = -1;
         int tryNo = 0;
         bool isHighlighted = false;
+        bool countsOtherClients = false; ///< It sums up earlier events.
     };
 
     // What the page is about. The oracle starts from these.
