@@ -82,13 +82,20 @@ class TestStoredFormats : public QObject
         return ids;
     }
 
-    /// Version 13 removed "countedClock".
-    static QJsonObject withoutCountedClock(QJsonObject raw)
+    /// Version 13 removed "countedClock" and "askAgain", and replaced "dropsFirstReply". See tst_runupgrade.
+    static QJsonObject withFieldsOfVersion13(QJsonObject raw)
     {
         QJsonArray entries;
         for (const QJsonValue stored : raw.value("runs").toArray()) {
             QJsonObject entry = stored.toObject(), experiment = stored["experiment"].toObject();
-            if (!experiment.take("countedClock").isUndefined())
+            experiment.remove("countedClock");
+            experiment.remove("askAgain");
+            QJsonObject script = experiment.take("script").toObject();
+            if (script.take("dropsFirstReply").toBool())
+                experiment["losesReply"] = true;
+            if (!script.isEmpty())
+                experiment["script"] = script;
+            if (entry.contains("experiment"))
                 entry["experiment"] = experiment;
             entries << entry;
         }
@@ -109,6 +116,9 @@ class TestStoredFormats : public QObject
             QVERIFY(!isCompared || run.comparedRun);
             const Recording recording = isCompared ? run.comparedRun.value_or(Recording()) : run.recording;
             QCOMPARE(recording.events.size(), entry["events"].toArray().size());
+            const Fault &fault = recording.experiment.fault;
+            const auto isLostWithoutAChoice = [](const Event &event) { return event.lost && !event.instead; };
+            QVERIFY(fault.losesReply || fault.killLosesReply || std::ranges::none_of(recording.events, isLostWithoutAChoice));
             if (isCompared)
                 continue;
             ++index;
@@ -126,7 +136,7 @@ class TestStoredFormats : public QObject
         }
         QCOMPARE(runs.size(), index);
         const QByteArray saved = runsToJson(runs, maxRunFileBytes).value_or(QByteArray());
-        VERIFY_NONE(released::differences(withoutCountedClock(raw), QJsonDocument::fromJson(saved).object()));
+        VERIFY_NONE(released::differences(withFieldsOfVersion13(raw), QJsonDocument::fromJson(saved).object()));
     }
 
     static QDateTime timeOf(const QJsonValue &text) { return QDateTime::fromString(text.toString(), Qt::ISODate); }

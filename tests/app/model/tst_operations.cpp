@@ -253,8 +253,8 @@ private Q_SLOTS:
             green += int(verdictTone(judgementOf(run.latest())) == VerdictTone::Good);
             QVERIFY(!headlineOfEnd(run).whole().contains("different payload"));
         }
-        QCOMPARE(green, 5);
-        QCOMPARE(headlineOf({results}).text, "Done once, but the client gets no result at 2 of 7 kill points.");
+        QCOMPARE(green, 6);
+        QCOMPARE(headlineOf({results}).text, "Done once, but the client gets no result at 1 of 7 kill points.");
     }
 
     void everyOutcomeOfAPowerCutNamesItsCause()

@@ -58,9 +58,10 @@ public:
         case EventKind::CallAnswered: onCallAnswered(event); break;
         case EventKind::Replied: onReplied(event); break;
         case EventKind::ServiceEnded: m_cache.clear(); break;
-        case EventKind::RecordsDeleted:
-            for (const int owner : std::exchange(m_cache, {}))
-                factsOf(owner).wasRecordDeleted = true;
+        case EventKind::RecordsDeleted: deleteCacheEntries(); break;
+        case EventKind::RecordsPurged:
+            if (event.outside)
+                deleteCacheEntries();
             break;
         case EventKind::FileChanged: m_facts.skipReason = "another program changed the lab file"; break;
         case EventKind::WorkerEnded: m_facts.skipReason = "a worker ended without reporting its last step"; break;
@@ -268,6 +269,12 @@ private:
         const auto sharesKey = [&](const Sent &sent) { return sent.operation != operation && sent.request.hasSameKey(request); };
         if (kind == ReplyKind::PayloadConflict && std::ranges::any_of(m_sent, sharesKey))
             facts.wasRefusedForReuse = true;
+    }
+
+    void deleteCacheEntries()
+    {
+        for (const int owner : std::exchange(m_cache, {}))
+            factsOf(owner).wasRecordDeleted = true;
     }
 
     void onRows(const Event &event)

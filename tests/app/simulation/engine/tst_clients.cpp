@@ -200,11 +200,12 @@ private Q_SLOTS:
         QCOMPARE(timeline.latest().assessment().of(experiment.requestOf(0, 2)).evidence.jobs, 1);
     }
 
-    /// Killed after its reply: the client asks once more, and only then goes on.
+    /// After a lost reply, the client retries before it sends its next request.
     void asksAgainBeforeTheNext()
     {
         LabTest lab;
-        Experiment experiment = patient(2, u"one-commit", QStringLiteral("after-reply"));
+        Experiment experiment = patient(2, u"one-commit");
+        experiment.fault = Fault::lostReply();
         experiment.requestsEach = 2;
         const Timeline timeline = lab.run(experiment);
         for (int client = 0; client < 2; ++client) {

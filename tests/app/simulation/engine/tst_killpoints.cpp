@@ -31,7 +31,7 @@ class TestKillPoints : public QObject
         const Timeline timeline = lab.run(experiment);
         const Outcome outcome = outcomeOf(timeline.latest());
         QCOMPARE(outcome.afterKill, expected.afterKill);
-        const bool isAnswered = experiment.fault.place.step() > experiment.design.steps.indexOf(Step::Reply) && experiment.design.worksAfterReply();
+        const bool isAnswered = experiment.fault.place.step() > experiment.design.steps.indexOf(Step::Reply);
         QCOMPARE(isAnswered ? timeline.latest().counts() : outcome.afterRetry, expected.afterRetry);
         QCOMPARE(outcome.verdict, expected.verdict);
         QCOMPARE(countOutside(outcome.outsideAfterKill), expected.outsideAfterKill);

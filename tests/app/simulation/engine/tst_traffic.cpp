@@ -621,8 +621,8 @@ private Q_SLOTS:
         QCOMPARE(kills.code, 0);
         QCOMPARE(kills.out.trimmed().remove(u'\r').split(u'\n'),
                  (QStringList{"design,journal,synchronous,clients,seed,requests,kills,retries,once,duplicate,lost,other,fsyncs,"
-                              "power_cut,gave_up,pending",
-                              "effect-first,DELETE,FULL,5,1,30,4,4,27,3,0,0,256,false,0,0"}));
+                              "power_cut,gave_up,pending,lost_replies",
+                              "effect-first,DELETE,FULL,5,1,30,4,4,27,3,0,0,256,false,0,0,0"}));
         const QJsonObject cut = rowsOf(retrylabRun(words("run traffic one-commit --clients 5 --requests 30 --power-cut-after 20 "
                                                          "--journal WAL --synchronous NORMAL --format json")))[0]
                                     .toObject();

@@ -133,7 +133,7 @@ private Q_SLOTS:
         Experiment base = LabTest::experiment();
         base.design.steps.removeOne(Step::LookUp);
         const AttackReport report = attack(base, {.last = AttackKind::Kill});
-        QCOMPARE(report.unanswered.keys(), (QList<int>{4, 5})); // Before and after the reply.
+        QCOMPARE(report.unanswered.keys(), QList<int>{4}); // Before the reply.
         QVERIFY(attackSummary(report).contains("KEY_TAKEN"));
     }
 

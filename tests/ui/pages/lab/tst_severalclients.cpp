@@ -119,14 +119,13 @@ private Q_SLOTS:
     {
         chooseDesign(u"effect-only");
         chooseLostReply();
-        auto &predictions = m_window->view().predictions();
-        predictions.setEnabled(true);
+        m_window->view().setAsks(true);
         almostFullSpeed();
         press("run");
-        QTRY_VERIFY(predictions.visibleQuestion());
+        QTRY_VERIFY(m_window->view().predictions().visibleQuestion());
         QCOMPARE(now().clients()[0].state, Moment::Client::State::BackingOff);
         QCOMPARE(now().totals().retries, 0);
-        predictions.answer({*predictions.visibleQuestion(), 2});
+        click<QPushButton>("predict2");
         settle();
         QCOMPARE(now().verdict(), Verdict::Duplicate);
         QVERIFY2(feedback().contains("Correct"), qPrintable(feedback()));

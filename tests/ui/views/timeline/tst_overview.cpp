@@ -245,6 +245,7 @@ private Q_SLOTS:
     void aReplyThatIsLostInAKillIsCalledLost()
     {
         Experiment experiment = LabTest::experiment(u"one-commit", "after-reply");
+        experiment.fault.killLosesReply = true;
         setClientsWithDefaults(experiment, 3, ClientMode::DifferentRequests);
         const Timeline run = m_lab->run(experiment);
         const auto kill = std::ranges::find(run.events(), EventKind::Killed, &Event::kind);

@@ -205,7 +205,8 @@ bool PageDriver::clickKillPoint(bool isOfRelay, int choice)
 {
     const Design &design = m_window->view().experiment().design;
     const int count = isOfRelay ? design.relayKillPointCount() : design.killPointCount();
-    if (!offered<KillPointList>("killPoints") || count == 0)
+    const Fault &fault = m_window->view().experiment().fault;
+    if (!offered<KillPointList>("killPoints") || count == 0 || (fault.losesReply && !fault.place))
         return false;
     clickGap((isOfRelay ? design.killPointCount() : 0) + choice % count);
     return true;
