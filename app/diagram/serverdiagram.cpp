@@ -220,17 +220,17 @@ void addServices(SystemDiagram &diagram, const DiagramSource &source)
     const auto add = [&](StepTarget service, const QString &status) {
         const bool isDown = run.service == ServiceFate::Down;
         diagram.services.append(
-            {serviceName(service), isDown ? TimelineText::tr("down") : status, isDown, callerOf(diagram, source, service)});
+            {serviceName(service), isDown ? TimelineText::tr("down") : status, {}, isDown, callerOf(diagram, source, service)});
     };
     if (now.usesCache())
         add(StepTarget::Cache, TimelineText::tr("cached keys: %L1").arg(now.numbers().size()));
     if (now.wantsCharge())
         add(StepTarget::Payments, chargeCountText(now.chargeCount()));
-    if (!now.wantsMail())
-        return;
-    const QString policy = run.receiverRecognises ? TimelineText::tr("deduplicates") : TimelineText::tr("does not deduplicate");
-    const QString emails = emailCountText(now.mails().size());
-    add(StepTarget::Email, now.hasOutbox() ? emails + u" · "_s + policy : emails);
+    if (now.wantsMail())
+        add(StepTarget::Email, emailCountText(now.mails().size()));
+    if (now.wantsMail() && now.hasOutbox())
+        diagram.services.last().note = run.receiverRecognises ? TimelineText::tr("deduplicates")
+                                                              : TimelineText::tr("does not deduplicate");
 }
 
 QString serverSummary(const SystemDiagram &diagram, const Moment &now)

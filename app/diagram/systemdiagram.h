@@ -70,7 +70,7 @@ struct DiagramFile
 
 struct DiagramService
 {
-    QString name = {}, status = {};
+    QString name = {}, status = {}, note = {};
     bool isDown = false;
     int caller = -1; ///< The process whose latest step is a call to it.
 };

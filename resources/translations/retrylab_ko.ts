@@ -17620,6 +17620,17 @@ any level</source>
     </message>
 </context>
 <context>
+    <name>retrylab::QuestionSteps</name>
+    <message>
+        <source>The email service deduplicates by message ID.</source>
+        <translation>메일 서비스가 메시지 번호로 중복을 제거합니다.</translation>
+    </message>
+    <message>
+        <source>The email service does not deduplicate.</source>
+        <translation>메일 서비스가 중복을 제거하지 않습니다.</translation>
+    </message>
+</context>
+<context>
     <name>retrylab::QuitPrompt</name>
     <message>
         <source>Your latest answers have not been saved.</source>

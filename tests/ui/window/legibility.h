@@ -3,6 +3,8 @@
 #include "export/textprobe.h"
 #include "pages/lab/settings/killpointlist.h"
 #include "views/durability/layersview.h"
+#include "views/timeline/diagramview.h"
+#include "views/timeline/timelineview.h"
 #include "widgets/fittedlabel.h"
 
 #include <QAbstractButton>
@@ -40,9 +42,12 @@ public:
 private:
     static constexpr int kMostLinesPerScreen = 66;
 
-    /// The list of kill points is the presenter's control, and only its chosen point must be in view.
+    /// The list of kill points is the presenter's control, and only its chosen point must be in view. Below the unfolded
+    /// diagram, a trace follows the run.
     static bool allowsScrolling(QWidget *view)
     {
+        if (const auto *run = qobject_cast<TimelineView *>(view->parentWidget()))
+            return run->diagramView().isVisible() && !run->diagramView().isFolded();
         const auto *area = qobject_cast<QScrollArea *>(view);
         return qobject_cast<QTableView *>(view) || (area && qobject_cast<KillPointList *>(area->widget()));
     }

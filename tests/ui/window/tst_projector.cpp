@@ -116,7 +116,7 @@ class TestProjector : public QObject, private WindowTest
 
     const TimelineView &diagram() const { return *m_window->view().findChild<TimelineView *>(); }
 
-    /// The whole run is in view, in text that the back row can read.
+    /// At its end, the whole run is in view, in text that the back row can read.
     QStringList sizeProblems() const
     {
         QStringList problems;
@@ -129,9 +129,9 @@ class TestProjector : public QObject, private WindowTest
         const TraceView &trace = diagram().traceView();
         if (!trace.isVisible())
             require(diagram().overview().scene().scale * diagram().fontInfo().pixelSize(), diagram().isVisible() ? 20 : 0);
-        else if (now().hasEnded()) // RevealCheck has shown that the size was the same before.
+        else if (now().hasEnded())
             require(trace.traceLayout().font().size(), trace.itemCount() > 18 ? 16 : 20);
-        if (trace.isVisible() && !trace.hiddenRowsText().isEmpty())
+        if (trace.isVisible() && diagram().diagramView().isFolded() && !trace.hiddenRowsText().isEmpty())
             problems << trace.hiddenRowsText();
         return problems;
     }
@@ -330,7 +330,7 @@ private Q_SLOTS:
         QTRY_VERIFY(isAsking());
         QVERIFY(!isShown("designs") && !isShown("tools") && !isShown("code"));
         QVERIFY(!find<QToolButton>("showExplanationButton")->isEnabled());
-        QVERIFY(label("caption").contains("The email service deduplicates by message ID."));
+        QVERIFY(label("caption").contains("The email service deduplicates by message ID.") && !isShown("emailService"));
         QVERIFY(!isShown("showCodeButton"));
         QTest::mouseMove(m_window->windowHandle(), {300, 300});
         click<QToolButton>("showCodeButton");
@@ -357,7 +357,8 @@ private Q_SLOTS:
         key(Qt::Key_PageDown);
         QTRY_VERIFY(!now().experiment().receiverRecognises && isAsking());
         QVERIFY(!isShown("why"));
-        QVERIFY(!diagram().diagramView().scene().scene.texts().filter("does not deduplicate").isEmpty());
+        QVERIFY(isShown("emailService"));
+        QCOMPARE(label("emailService"), "The email service does not deduplicate.");
         inspect("what-if-question");
         QTRY_VERIFY(!m_window->view().awaitsResults());
         for (RevealCheck reveal; !now().hasEnded();) { // The lecture has no recording of this run.

@@ -3,6 +3,7 @@
 #include "pages/lab/paneltoggles.h"
 #include "pages/lab/bars/playbackbar.h"
 #include "pages/lab/presentation/captionbar.h"
+#include "pages/lab/presentation/questionsteps.h"
 #include "pages/lab/settings/settingsdrawer.h"
 #include "pages/lab/setupcolumn.h"
 #include "pages/lab/state/experimentmodel.h"
@@ -13,7 +14,6 @@
 #include "views/durability/cutoutcomelist.h"
 #include "views/explanation/headlinebar.h"
 #include "views/guarantees/guaranteerow.h"
-#include "views/steps/stepdiagram.h"
 #include "views/timeline/timelineview.h"
 #include "widgets/card.h"
 #include "widgets/pagesplitter.h"
@@ -37,7 +37,6 @@ constexpr int kWidthForLargeTrace = 104;
 
 constexpr int kLinesForLevelNote = 38, kLinesForGuarantees = 43; ///< The height of the window that each needs.
 
-constexpr qreal kLeastQuestionStepScale = 0.8, kMostQuestionStepScale = 1.5;
 constexpr int kTablesPercent = 28;
 constexpr int kHeaderPercent = 30; ///< Of a presentation's height.
 constexpr qreal kPresentedSetupScale = 2.0 / 3, kPresentedPanelScale = 0.85, kLargeTraceScale = 7.0 / 6;
@@ -64,7 +63,7 @@ void moveInto(QBoxLayout &layout, int index, QWidget *widget)
 
 LabLayout::LabLayout(QWidget &page, const Columns &columns, const ExperimentModel &settings, PanelToggles &toggles)
     : m_page(page), m_columns(columns), m_settings(settings), m_toggles(toggles), m_presentedHeader(new QWidget),
-      m_bars(new QWidget), m_middle(new QWidget), m_sidebar(new QWidget), m_content(new QWidget), m_stage(new QHBoxLayout),
+      m_bars(new QWidget), m_middle(new QWidget), m_sidebar(new QWidget), m_content(new QWidget), m_stage(new QWidget),
       m_splitter(new PageSplitter(Qt::Horizontal))
 {
     makePageLayout(*m_presentedHeader);
@@ -72,8 +71,9 @@ LabLayout::LabLayout(QWidget &page, const Columns &columns, const ExperimentMode
     makeColumnLayout(*m_bars);
     m_bars->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Maximum); // A bar must not widen its column.
     makeColumnLayout(*m_content)->addWidget(m_bars);
-    m_stage->addWidget(columns.trace, 1);
-    boxOf(m_content).addLayout(m_stage, 1);
+    (new QHBoxLayout(m_stage))->setContentsMargins({});
+    boxOf(m_stage).addWidget(columns.trace, 3);
+    boxOf(m_content).addWidget(m_stage, 1);
     auto *middle = new QBoxLayout(QBoxLayout::LeftToRight, m_middle);
     middle->setContentsMargins({});
     middle->setSpacing(0);
@@ -302,18 +302,21 @@ void LabLayout::placeStorage(bool isOnSlide)
         m_toggles.setOpen(PanelToggles::Storage, isOnSlide && m_slideOptions.showsStorage);
 }
 
+/// With a relay, or beside the set-up, they leave no room for the diagram.
 void LabLayout::showSteps(bool shown)
 {
+    const bool isAlone = shown && (m_settings.current().design.hasOutbox() || m_toggles.isOpen(PanelToggles::WhatIf));
+    m_columns.trace->setVisible(!isAlone);
     if (shown && !m_steps) {
-        m_steps = new StepDiagram(kLeastQuestionStepScale, kMostQuestionStepScale);
-        m_steps->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
+        m_steps = new QuestionSteps;
         m_steps->setExperiment(m_settings.current());
-        connect(&m_settings, &ExperimentModel::changed, m_steps, &StepDiagram::setExperiment);
-        m_stage->insertWidget(0, m_steps, 2);
+        connect(&m_settings, &ExperimentModel::changed, m_steps, &QuestionSteps::setExperiment);
+        boxOf(m_stage).insertWidget(0, m_steps, 2);
     }
-    if (m_steps)
-        m_steps->setVisible(shown);
-    m_stage->setStretchFactor(m_columns.trace, m_settings.current().design.hasOutbox() ? 2 : 3);
+    if (!m_steps)
+        return;
+    m_steps->setNamesService(!presentsLecture() || m_header != Header::Full); // A step's conditions already do.
+    m_steps->setVisible(shown);
 }
 
 void LabLayout::updateVisibility()
@@ -330,7 +333,7 @@ void LabLayout::updateVisibility()
     const bool showsQuestion = showsRun && m_view == View::Question && showsTrace;
     trace->headline().setVisible(showsRun && m_header != Header::Sentence);
     trace->playbackBar().setControlsShown(m_view == View::None || !m_isPresenting);
-    trace->setVisible(showsRun);
+    m_stage->setVisible(showsRun);
     const bool isCovered = m_toggles.isOpen(PanelToggles::Cover);
     showSteps(showsQuestion && !isCovered);
     tables->widget()->setVisible(!isCovered);

@@ -12,9 +12,9 @@ namespace retrylab {
 class CaptionBar;
 class ExperimentModel;
 class PanelToggles;
+class QuestionSteps;
 class SettingsDrawer;
 class SetupColumn;
-class StepDiagram;
 class TableColumn;
 class TraceColumn;
 
@@ -101,10 +101,10 @@ private:
     const ExperimentModel &m_settings;
     PanelToggles &m_toggles;
     QWidget *m_presentedHeader, *m_bars, *m_middle, *m_sidebar, *m_content;
-    QBoxLayout *m_stage; ///< The trace, and beside it the steps of a question.
+    QWidget *m_stage; ///< The trace, and beside it the steps of a question.
     QSplitter *m_splitter;
     CaptionBar *m_caption = nullptr;
-    StepDiagram *m_steps = nullptr; ///< Created on first use.
+    QuestionSteps *m_steps = nullptr; ///< Created on first use.
     QWidget *m_fullPageView = nullptr, *m_textSlide = nullptr;
     std::optional<double> m_chosenShare; ///< The tables' share of the page's width, once the user has dragged the divider.
     View m_view = View::None;

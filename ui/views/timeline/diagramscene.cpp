@@ -307,8 +307,9 @@ private:
         QRectF box(row.left(), row.bottom() - m_em * kSlimRow, pitch - m_gap, m_em * kSlimRow);
         for (const DiagramService &service : m_diagram.services) {
             const Tone usual = service.caller >= 0 ? Tone::Transaction : Tone::Plain;
-            m_canvas.addTarget({box, service.name, service.status});
-            m_canvas.addCard({box, service.isDown ? Tone::Bad : usual, {service.name}, service.status});
+            const QString status = joinedParts({service.status, service.note}, u" · ");
+            m_canvas.addTarget({box, service.name, status});
+            m_canvas.addCard({box, service.isDown ? Tone::Bad : usual, {service.name}, status});
             if (service.caller >= 0) {
                 const QPointF exit(m_boxes.value(service.caller).center().x(), row.top());
                 addLine({exit, QPointF(std::clamp(exit.x(), box.left() + m_em, box.right() - m_em), box.top())},
@@ -406,7 +407,10 @@ DiagramScene layOutFoldedDiagram(const SystemDiagram &diagram, const SceneFont &
     DiagramCanvas canvas(font, options.size, options.size.height() / (foldedDiagramHeight * font.em()));
     const qreal em = font.em(), arrow = 1.2 * em;
     QRectF line = QRectF(QPointF(), canvas.size()).adjusted(1, 1, -1, -1);
-    const QStringList texts{diagram.clientSummary, diagram.serverSummary, diagram.file.lines.mid(0, 2).join(u", ")};
+    QStringList stored = diagram.file.lines.mid(0, 2);
+    if (!diagram.services.isEmpty() && !diagram.services.constLast().isDown)
+        stored << diagram.services.constLast().status;
+    const QStringList texts{diagram.clientSummary, diagram.serverSummary, stored.join(u", ")};
     const DiagramAction unfold{DiagramAction::Kind::Fold, TimelineText::tr("Unfold the diagram")};
     canvas.addTarget({line, unfold.text, texts.join(u"; "), {unfold}, 0});
     if (options.showsControls)

@@ -20,8 +20,8 @@ constexpr int kRefreshMs = 250;                      ///< Numbers that change mo
 constexpr int kFastRefreshMs = 100, kFastBatch = 40; ///< For runs that deliver this many events at a time.
 // In lines of text.
 constexpr qreal kLargeDiagramHeight = 14.7, kSimpleDiagramHeight = 11.5, kUsualDiagramWidth = 36,
-                kLeastHeightForLargeDiagram = 11;
-constexpr qreal kMostDiagramShare = 0.56; ///< Of the view's height, if something stands below it.
+                kLeastHeightForLargeDiagram = 11, kLeastPresentedWidth = 26;
+constexpr qreal kMostDiagramShare = 0.56, kMostPresentedShare = 0.5; ///< Of the view's height, if something stands below it.
 } // namespace
 
 TimelineView::TimelineView(QWidget *parent)
@@ -269,7 +269,7 @@ void TimelineView::refreshExpectation()
         const RunPicture expected{.model = &model,
                                   .selectedRequest = m_picture.selectedRequest,
                                   .selectedClient = m_picture.selectedClient,
-                                  .traceOptions = {.fileName = m_picture.traceOptions.fileName}};
+                                  .traceOptions = {.fileName = m_picture.traceOptions.fileName, .hasFixedColumns = true}};
         trace = expected.hasTrace() ? expected.trace() : RunTrace();
         m_picture.expectedRequest = expected.tracedRequest();
         m_overview->reserveHeight(expected);
@@ -297,11 +297,11 @@ void TimelineView::refresh() const
     if (!std::exchange(m_isStale, false))
         return;
     m_model.update();
-    const bool hasTrace = !m_isCovered && (m_given || m_picture.hasTrace()), hadFocus = m_trace->hasFocus();
-    const bool keepsFocus = hadFocus && m_eventCount == 0 && !m_isCovered; // Until the first event of a new run.
+    const bool hasTrace = !showsOnlyDiagram() && (m_given || m_picture.hasTrace()), hadFocus = m_trace->hasFocus();
+    const bool keepsFocus = hadFocus && m_eventCount == 0 && !showsOnlyDiagram(); // Until the first event of a new run.
     if (std::exchange(m_picture.hasLargeDiagram, m_hasDiagram && !isFolded()) != m_picture.hasLargeDiagram)
         m_overview->resetHeight();
-    m_overview->setVisible(!m_given && !m_isCovered && m_picture.hasOverview());
+    m_overview->setVisible(!m_given && !showsOnlyDiagram() && m_picture.hasOverview());
     m_overview->refresh();
     refreshDiagram();
     if (hadFocus && !hasTrace && !keepsFocus)
@@ -334,7 +334,9 @@ bool TimelineView::isFolded() const
 void TimelineView::refreshDiagram() const
 {
     const bool isOfOtherProgram = !m_picture.isBeforeFirstRun() && m_model.experiment().clients == 0;
-    m_diagram->setVisible(m_hasDiagram && !m_given && !isOfOtherProgram);
+    const bool isIllegible = m_picture.hidesLaterRows && !showsOnlyDiagram() &&
+                             width() < kLeastPresentedWidth * fontMetrics().height(); // As beside the storage layers.
+    m_diagram->setVisible(m_hasDiagram && !m_given && !isOfOtherProgram && !isIllegible);
     if (m_diagram->isHidden())
         return;
     const SystemDiagram diagram = m_picture.diagram();
@@ -347,13 +349,26 @@ void TimelineView::refreshDiagram() const
                            .showsControls = m_showsControls,
                            .isPresented = m_picture.hidesLaterRows},
                           m_isAnimated);
-    const qreal em = fontMetrics().height();
+    m_diagram->setWantedHeight(m_diagram->isFolded() ? m_diagram->foldedHeight() : largeHeightOf(diagram));
+}
+
+/// An audience sees nothing below the diagram before the first request.
+bool TimelineView::showsOnlyDiagram() const
+{
+    const bool awaitsRequest = m_hasDiagram && !m_given && m_picture.hidesLaterRows && position() <= 1;
+    return m_isCovered || awaitsRequest;
+}
+
+int TimelineView::largeHeightOf(const SystemDiagram &diagram) const
+{
+    const qreal em = fontMetrics().height(), room = contentsRect().height();
+    const bool isPresented = m_picture.hidesLaterRows;
+    if (isPresented && showsOnlyDiagram())
+        return int(room);
     const bool isSimple = diagram.clients.size() == 1 && diagram.services.isEmpty();
-    const qreal usual = (isSimple ? kSimpleDiagramHeight : kLargeDiagramHeight) * em *
-                        std::max(1.0, width() / (kUsualDiagramWidth * em));
-    const bool isAlone = m_isCovered || !hasRun || (m_picture.hidesLaterRows && position() <= 1);
-    const qreal large = std::min(usual, contentsRect().height() * (isAlone ? 1 : kMostDiagramShare));
-    m_diagram->setWantedHeight(m_diagram->isFolded() ? m_diagram->foldedHeight() : int(large));
+    const qreal usual = (isSimple ? kSimpleDiagramHeight : kLargeDiagramHeight) * std::max(em, width() / kUsualDiagramWidth);
+    const qreal share = isPresented ? kMostPresentedShare : kMostDiagramShare;
+    return int(std::min(usual, m_isCovered || m_picture.isBeforeFirstRun() ? room : room * share));
 }
 
 DiagramView &TimelineView::diagramView() const

@@ -105,6 +105,8 @@ private:
     void refreshDiagram() const;
     bool isFolded() const;
     bool showsEnd() const;
+    bool showsOnlyDiagram() const;
+    int largeHeightOf(const SystemDiagram &diagram) const;
     void act(const DiagramAction &action);
     void pickClient(int client);
     void refreshExpectation();
