@@ -70,7 +70,9 @@ QString lessonOfExperiment(const Moment &now)
         return u"16-queues"_s;
     if (design.steps.contains(Step::SetValue))
         return u"20-setting-a-value"_s;
-    return experiment.sharedRequest ? u"04-same-time"_s : u"80-where-did-it-crash"_s;
+    if (experiment.sharedRequest)
+        return u"04-same-time"_s;
+    return experiment.fault.losesReply ? u"01-first-request"_s : u"80-where-did-it-crash"_s;
 }
 
 } // namespace

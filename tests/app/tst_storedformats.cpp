@@ -117,8 +117,8 @@ class TestStoredFormats : public QObject
             const Recording recording = isCompared ? run.comparedRun.value_or(Recording()) : run.recording;
             QCOMPARE(recording.events.size(), entry["events"].toArray().size());
             const Fault &fault = recording.experiment.fault;
-            const auto isLostWithoutAChoice = [](const Event &event) { return event.lost && !event.instead; };
-            QVERIFY(fault.losesReply || fault.killLosesReply || std::ranges::none_of(recording.events, isLostWithoutAChoice));
+            const bool canLoseReplies = fault.losesReply || fault.killLosesReply || recording.experiment.messages;
+            QVERIFY(canLoseReplies || std::ranges::none_of(recording.events, &Event::lost));
             if (isCompared)
                 continue;
             ++index;

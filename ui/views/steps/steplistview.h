@@ -19,6 +19,7 @@ public:
     /// The arrow keys move from `currentPoint`.
     void setList(const StepList &list, int currentPoint = -1);
     QPoint pointCentre(int point) const { return listLayout().pointCentre(point).toPoint(); }
+    QPoint stepCentre(int step) const { return listLayout().stepRect(step).center().toPoint(); }
     QRect noteRect(int point) const { return listLayout().pointNoteRect(point); }
     QString noteText(int point) const { return m_points.value(point).note.text; }
 

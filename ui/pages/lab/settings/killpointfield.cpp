@@ -113,6 +113,8 @@ void KillPointField::showSettings()
 void KillPointField::revealKillPoint()
 {
     const int line = fontMetrics().height();
+    if (const int reply = int(m_settings.current().design.steps.indexOf(Step::Reply)); m_shownSegment == LostReply && reply >= 0)
+        return m_scroll->ensureVisible(0, m_list->stepCentre(reply).y(), 0, line);
     const bool hasHarm = m_firstHarmfulPoint >= 0 && m_firstHarmfulPoint < m_list->itemCount();
     if (hasHarm)
         m_scroll->ensureVisible(0, m_list->pointCentre(m_firstHarmfulPoint).y(), 0, line);
