@@ -35,7 +35,7 @@ private Q_SLOTS:
             "asks scenario=power-cut predict1 asks cutOutcomes=1 killProcess cutPower showGuarantees ownSettings "
             "design=payment-no-key killPoint=5 service=0 run reconcile clockHour clockDay clockBack "
             "retryInSteps run design=outbox relayKillPoint=2 recognises relays=2 design=one-commit "
-            "noKillPoint run rewindToMessage=0 doubleMessage loseMessage holdMessage letMessageArrive run "
+            "loseReply run noKillPoint run rewindToMessage=0 doubleMessage loseMessage holdMessage letMessageArrive run "
             "clientMode=continuous killPoint=2 killTarget=anywhere killPoint=2 killTarget=50 cutAfterRequests=0 step=8 "
             "killTrafficWorker=1 stopTraffic "
             "step=8 cutTraffic run noKillPoint clientMode=single clients=2 clientMode=same step=3 stepWorker2 stepWorker1 step=1 "
