@@ -64,7 +64,10 @@ Cause ofUnattributedEffect(const RequestHistory &history, const Cause &cause)
 const RequestHistory::RecordLoss *recordLossBefore(const RequestHistory &history, const QList<Predecessor> &earlier, int check)
 {
     for (auto loss = history.recordLosses.crbegin(); loss != history.recordLosses.crend(); ++loss) {
-        const auto existed = [&loss](const Predecessor &one) { return one.effect->seenAt <= loss->at; };
+        const auto existed = [&loss](const Predecessor &one) {
+            const bool wasInOutbox = one.effect->relay >= 0 && happenedBefore(one.attempt->recordedInFileAt, loss->at);
+            return one.effect->seenAt <= loss->at || wasInOutbox;
+        };
         if (loss->at < check && (history.hasEarlierEffects || std::ranges::any_of(earlier, existed)))
             return &*loss;
     }
