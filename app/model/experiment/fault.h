@@ -58,8 +58,8 @@ struct FaultTarget
 {
     enum class Kind {
         FirstAttempts,
-        OneRequest, ///< The first attempt of `request`.
-        Share,      ///< Any attempt, with a probability of `perMillion`. The seed decides which.
+        OneRequest,        ///< The first attempt of `request`.
+        Share,             ///< Any attempt, with a probability of `perMillion`. The seed decides which.
         FirstOfEachClient, ///< Only in runs that were saved by version 1.3 or earlier.
     };
     static constexpr int million = 1'000'000;
