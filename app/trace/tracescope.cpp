@@ -141,7 +141,9 @@ int defaultRequest(const Moment &now)
     if (all.isEmpty() || now.hasEnded())
         return keyRequest(now);
     const auto killed = std::ranges::find_if(all, &RequestAssessment::wasKilled);
-    return killed == all.end() ? 0 : int(killed - all.begin());
+    if (killed != all.end())
+        return int(killed - all.begin());
+    return now.firstLostReply() ? now.assessment().indexOf(now.firstLostReply()->request) : 0;
 }
 
 } // namespace retrylab

@@ -311,6 +311,7 @@ void LabLayout::showSteps(bool shown)
         m_steps = new QuestionSteps;
         m_steps->setExperiment(m_settings.current());
         connect(&m_settings, &ExperimentModel::changed, m_steps, &QuestionSteps::setExperiment);
+        connect(&m_settings, &ExperimentModel::changed, this, [this] { showSteps(!m_steps->isHidden()); });
         boxOf(m_stage).insertWidget(0, m_steps, 2);
     }
     if (!m_steps)
