@@ -191,7 +191,7 @@ DiagramFile fileOf(const DiagramSource &source)
         file.lines << TimelineText::tr("corrupt");
         return file;
     }
-    file.lines = rowCountText(file.counts).split(u", "_s);
+    file.lines << jobCountText(file.counts.jobs) << recordCountText(file.counts.records);
     if (now.hasOutbox())
         file.lines << TimelineText::tr("%1 unsent").arg(now.unsent().size());
     for (const Event &event : recentEvents(source)) {

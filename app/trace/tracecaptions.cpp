@@ -124,11 +124,19 @@ QString recoveryResult(const Experiment &experiment, const Event &read)
                         : TimelineText::tr("the journal restores %1 pages").arg(pages);
 }
 
+QString jobCountText(qint64 count)
+{
+    return count == 1 ? TimelineText::tr("1 job") : TimelineText::tr("%1 jobs").arg(count);
+}
+
+QString recordCountText(qint64 count)
+{
+    return count == 1 ? TimelineText::tr("1 record") : TimelineText::tr("%1 records").arg(count);
+}
+
 QString rowCountText(const Counts &rows, bool isInProgress)
 {
-    const QString counts = (rows.jobs == 1 ? TimelineText::tr("1 job") : TimelineText::tr("%1 jobs").arg(rows.jobs)) +
-                           QStringLiteral(", ") +
-                           (rows.records == 1 ? TimelineText::tr("1 record") : TimelineText::tr("%1 records").arg(rows.records));
+    const QString counts = jobCountText(rows.jobs) + QStringLiteral(", ") + recordCountText(rows.records);
     return isInProgress && rows.records == 1 ? TimelineText::tr("%1 (in progress)").arg(counts) : counts;
 }
 

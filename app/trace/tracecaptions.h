@@ -29,6 +29,8 @@ QString syncResult(const QList<FileOp> &ops);
 /// What SQLite restored from its journal when the file was first read after a crash. May be empty.
 QString recoveryResult(const Experiment &experiment, const Event &read);
 
+QString jobCountText(qint64 count);
+QString recordCountText(qint64 count);
 /// "1 job, 0 records".
 QString rowCountText(const Counts &rows, bool isInProgress = false);
 QString valueText(const QString &value);

@@ -46,6 +46,16 @@ QList<int> clientsWithEffects(const Moment &now, const QList<int> &requests)
     return clients;
 }
 
+QList<int> clientsWithAttempts(const Moment &now, const QList<int> &requests)
+{
+    QList<int> clients;
+    for (const int request : requests) {
+        for (const RequestHistory::Attempt &attempt : now.assessment().history(request).attempts)
+            clients << attempt.client;
+    }
+    return clients;
+}
+
 QList<int> clientsWithCrashes(const Moment &now, const QList<int> &requests)
 {
     QList<int> clients;
@@ -119,7 +129,8 @@ QList<int> shownClients(const QList<Event> &events, const Moment &now, const QLi
         const QList<int> inProof = clientsInProof(events, now, requests);
         const QList<int> involved = distinctClients(withEffects + inProof);
         const bool needsThird = !inProof.isEmpty() && involved.size() == kMaxRaceColumns;
-        return pickRacers(now.experiment(), involved + withCrashes, needsThird ? kMaxRaceColumns : kUsualRaceColumns, selected);
+        return pickRacers(now.experiment(), involved + withCrashes + clientsWithAttempts(now, requests),
+                          needsThird ? kMaxRaceColumns : kUsualRaceColumns, selected);
     }
     QList<int> senders;
     for (const int request : requests)

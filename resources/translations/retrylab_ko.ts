@@ -6594,10 +6594,6 @@
         <translation>‘단계 편집’에서는 화살표 키로 단계를 선택하고, Ctrl+화살표 키로 옮기고, Delete로 삭제합니다. Tab을 눌러 단계 목록으로 이동한 뒤 Space로 추가합니다.</translation>
     </message>
     <message>
-        <source>When several workers are waiting in a paused run, Alt+1, Alt+2 and so on advance that worker by one step.</source>
-        <translation>일시 정지한 실행에서 여러 worker가 기다리고 있으면 Alt+1, Alt+2 등으로 해당 worker를 한 단계 진행합니다.</translation>
-    </message>
-    <message>
         <source>In this window, Ctrl+F searches the manual, Enter goes to the next match, and Escape closes the window.</source>
         <translation>이 창에서는 Ctrl+F로 설명서를 검색하고, Enter로 다음 결과로 이동하고, Escape로 창을 닫습니다.</translation>
     </message>
@@ -6624,6 +6620,10 @@
     <message>
         <source>For contributors</source>
         <translation>기여자용</translation>
+    </message>
+    <message>
+        <source>In the Lab, F7 or Ctrl+D lists the actions on the diagram, and Ctrl+H covers the server. In a paused race, Alt+1 to Alt+9 step that worker.</source>
+        <translation>실험실에서 F7이나 Ctrl+D를 누르면 구성도의 조작 목록이 열리고, Ctrl+H를 누르면 서버가 가려집니다. 일시 정지한 경쟁에서 Alt+1부터 Alt+9까지의 키는 그 번호의 worker를 한 단계 진행합니다.</translation>
     </message>
 </context>
 <context>
@@ -16088,6 +16088,10 @@ MIT 라이선스로 배포합니다. Qt는 GNU LGPL 버전 3에 따라 사용합
     <message>
         <source>What does the client know?</source>
         <translation>클라이언트는 무엇을 알고 있을까?</translation>
+    </message>
+    <message>
+        <source>The settings have changed since this run started.</source>
+        <translation>이 실행을 시작한 뒤에 설정이 바뀌었습니다.</translation>
     </message>
 </context>
 <context>

@@ -155,7 +155,8 @@ function killPoint(name) {
 function work() {
   const db = connect("lab.sqlite");
 [relay]  if (point.startsWith("relay-")) return relay(db);
-  serve(db, ...REQUEST@start@);
+[after]  serve(db, ...REQUEST@start@);
+[!after]  fs.writeSync(1, JSON.stringify(serve(db, ...REQUEST@start@)) + "\n");
   killPoint("@last@");
 }
 
@@ -170,13 +171,12 @@ async function experiment() {
 [relay]  if (point.startsWith("relay-")) reply = serve(db, ...REQUEST@start@); // @answered@
 [relay][after]  reply = sent.pop() ?? reply;
   const worker = spawn(process.execPath, [process.argv[1], "worker", folder, point], { stdio: ["pipe", "pipe", "inherit"] });
-[!after]  worker.stdout.once("data", () => worker.kill("SIGKILL"));
-[after]  worker.stdout.on("data", data => {
-[after]    for (const line of data.toString().trim().split("\n")) {
-[after]      if (line === "here") worker.kill("SIGKILL");
-[after]      else reply = JSON.parse(line);
-[after]    }
-[after]  });
+  worker.stdout.on("data", data => {
+    for (const line of data.toString().trim().split("\n")) {
+      if (line === "here") worker.kill("SIGKILL");
+      else reply = JSON.parse(line);
+    }
+  });
   await once(worker, "close");
   const afterKill = counts();
 [clock]  let now = 0;

@@ -84,9 +84,7 @@ constexpr const char *kPythonProgram = R"code(
 # @design@
 # @about@
 
-[json]import json
-[number][!json]import json
-[after][!json][!number]import json
+import json
 import os
 import sqlite3
 import subprocess
@@ -171,7 +169,8 @@ def work():
     with closing(connect("lab.sqlite")) as db:
 [relay]        if point.startswith("relay-"):
 [relay]            return relay(db)
-        serve(db, *REQUEST@start@)
+[after]        serve(db, *REQUEST@start@)
+[!after]        print(json.dumps(serve(db, *REQUEST@start@)), flush=True)
     kill_point("@last@")
 
 
@@ -189,11 +188,10 @@ def experiment():
 [relay][after]            reply = sent.pop() if sent else reply
         with subprocess.Popen([sys.executable, __file__, "worker", folder, point],
                               stdin=subprocess.PIPE, stdout=subprocess.PIPE) as worker:
-[!after]            worker.stdout.readline()
-[after]            for line in iter(worker.stdout.readline, b""):
-[after]                if line.startswith(b"here"):
-[after]                    break
-[after]                reply = json.loads(line)
+            for line in iter(worker.stdout.readline, b""):
+                if line.startswith(b"here"):
+                    break
+                reply = json.loads(line)
             worker.kill()
         after_kill = counts()
 [clock]        now = 0

@@ -289,8 +289,8 @@ private Q_SLOTS:
     {
         QTest::addColumn<QString>("design");
         QTest::addColumn<int>("unsafe");
-        QTest::newRow("memory-only") << "memory-only" << 3;
-        QTest::newRow("queue-done-last") << "queue-done-last" << 2;
+        QTest::newRow("memory-only") << "memory-only" << 2;
+        QTest::newRow("queue-done-last") << "queue-done-last" << 1;
     }
     SLOW void aDesignWithoutRecordsIsCorrectAfterOneJob()
     {

@@ -301,7 +301,7 @@ private Q_SLOTS:
                 m_problems += reveal.problemsAtNextStop(m_window->view(), playback.timeline());
             }
             QVERIFY(diagram().overview().scene().texts().filter("worst of").isEmpty());
-            QVERIFY(diagram().diagramView().isFolded());
+            QVERIFY(diagram().diagramView().isHidden() || diagram().diagramView().isFolded());
         }
     }
 

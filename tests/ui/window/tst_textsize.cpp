@@ -68,7 +68,7 @@ class TestTextSize : public QObject, private PagesTest
     static bool isMainPageView(const QWidget *widget)
     {
         for (; widget; widget = widget->parentWidget()) {
-            for (const char *name : {"OverviewView", "LayersView", "HeadlineBar"}) {
+            for (const char *name : {"DiagramView", "OverviewView", "LayersView", "HeadlineBar"}) {
                 if (widget->inherits(QByteArray("retrylab::").append(name)))
                     return true;
             }

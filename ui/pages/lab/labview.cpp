@@ -34,6 +34,13 @@ namespace retrylab {
 
 namespace {
 
+constexpr int kCoveredPaceMs = 250;
+
+bool hasClientWithoutReply(const Timeline &run)
+{
+    return std::ranges::count(run.latest().clients(), Moment::Client::State::BackingOff, &Moment::Client::state) > 0;
+}
+
 /// The viewer must hear of a new timeline before any other widget: a resize would otherwise read events that no longer exist.
 RunViewer &connectViewer(RunViewer &viewer, PlaybackModel &playback)
 {
@@ -123,9 +130,10 @@ void LabView::connectSession()
             return;
         const Moment &run = m_playback.live().latest();
         const bool isAtKillPoint = run.kill() && !run.kill()->byHand;
-        const bool showsAnswer = isAtKillPoint && m_columns.setup->isVisible() && m_outcomes.showsOutcomeOf(run.experiment());
-        if (showsAnswer || isServerCovered()) // A question would reveal what has happened under the cover.
-            Q_EMIT m_predictions.continueLive();
+        if (isServerCovered()) // A question would reveal the fault, so the run stops where a client notices it.
+            m_session.playUntil(kCoveredPaceMs, hasClientWithoutReply);
+        else if (isAtKillPoint && m_columns.setup->isVisible() && m_outcomes.showsOutcomeOf(run.experiment()))
+            Q_EMIT m_predictions.continueLive(); // The answer is on the screen.
         else
             m_predictions.askAboutLiveRun();
     });

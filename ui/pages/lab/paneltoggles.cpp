@@ -47,6 +47,8 @@ void PanelToggles::setPresenting(bool presenting)
     setExplanationOffered(true);
     const QList<QAction *> before = std::exchange(m_openBeforePresenting, {});
     for (QAction *toggle : m_actions) {
+        if (toggle == action(Cover)) // Lifting it would give the answer away.
+            continue;
         if (presenting && toggle->isChecked())
             m_openBeforePresenting << toggle;
         toggle->setChecked(before.contains(toggle));

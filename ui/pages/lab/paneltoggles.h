@@ -35,6 +35,7 @@ public:
     void setOnSlide(bool isOnSlide) { m_isOnSlide = isOnSlide; }
 
     /// A presentation starts with every panel closed, and gives them single keys. The user's panels return after it.
+    /// The cover stays as it is.
     void setPresenting(bool presenting);
     /// While it is not offered, the explanation is closed and cannot be opened.
     void setExplanationOffered(bool offered);

@@ -99,14 +99,14 @@ void TraceColumn::chooseTab(int tab)
 {
     for (const auto &[other, panel] : kTabPanels)
         m_toggles.setOpen(panel, other == tab);
-    if (tab == Levels)
-        m_toggles.setOpen(PanelToggles::Cover, false);
     m_playback.setGridShown(tab == Levels);
 }
 
 void TraceColumn::showTab()
 {
     const Tab tab = currentTab();
+    if (tab == Levels)
+        m_toggles.setOpen(PanelToggles::Cover, false);
     const QSignalBlocker blocker(m_tabs);
     m_tabs->setCurrentIndex(tab);
     if (m_grid->hasFocus() && tab != Levels) // Otherwise the focus would move on to a table.

@@ -19,9 +19,5 @@ struct DiagramOptions
 
 /// The clients on the left, their messages beside them, and the server on the right.
 DiagramScene layOutDiagram(const SystemDiagram &diagram, const SceneFont &font, const DiagramOptions &options);
-/// The same on one line, which a click unfolds.
-DiagramScene layOutFoldedDiagram(const SystemDiagram &diagram, const SceneFont &font, const DiagramOptions &options);
-/// In lines of text.
-inline constexpr qreal foldedDiagramHeight = 1.5;
 
 } // namespace retrylab

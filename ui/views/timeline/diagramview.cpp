@@ -1,6 +1,7 @@
 #include "views/timeline/diagramview.h"
 
 #include "support/i18n/contexts.h"
+#include "views/timeline/foldeddiagram.h"
 #include "views/timeline/scenepainter.h"
 #include "widgets/theme.h"
 
@@ -133,7 +134,9 @@ void DiagramView::paintEvent(QPaintEvent *)
         painter.drawRoundedRect(rectOf(target), m_font.em() / 4, m_font.em() / 4);
     };
     const DiagramTarget hovered = m_pointer ? targetAt(*m_pointer) : DiagramTarget();
-    setCursor(hovered.actions.isEmpty() ? Qt::ArrowCursor : Qt::PointingHandCursor);
+    if (const Qt::CursorShape shape = hovered.actions.isEmpty() ? Qt::ArrowCursor : Qt::PointingHandCursor;
+        shape != cursor().shape())
+        setCursor(shape); // Parts appear and disappear under a resting pointer.
     if (!hovered.actions.isEmpty() && m_state.showsControls)
         outline(hovered, Qt::SolidLine);
     if (hasFocus())

@@ -20,15 +20,6 @@ QFont scalableFont(QFont font, bool isBold)
 
 } // namespace
 
-void Scene::translate(qreal dy)
-{
-    for (SceneShape &shape : shapes) {
-        shape.rect.translate(0, dy);
-        shape.line.translate(0, dy);
-    }
-    size.rheight() += dy;
-}
-
 const SceneShape *Scene::shapeAt(const QPointF &pixel) const
 {
     for (auto shape = shapes.crbegin(); shape != shapes.crend(); ++shape) {

@@ -66,7 +66,6 @@ struct Scene
     qreal minHeight = 0; ///< With less, the scale is below the minimum.
 
     QSizeF pixelSize() const { return size * scale; }
-    void translate(qreal dy);
     /// The frontmost shape at a pixel position that can be clicked or has a tooltip, or null.
     const SceneShape *shapeAt(const QPointF &pixel) const;
     QStringList texts() const;

@@ -20,7 +20,7 @@ constexpr int kRefreshMs = 250;                      ///< Numbers that change mo
 constexpr int kFastRefreshMs = 100, kFastBatch = 40; ///< For runs that deliver this many events at a time.
 // In lines of text.
 constexpr qreal kLargeDiagramHeight = 14.7, kSimpleDiagramHeight = 11.5, kUsualDiagramWidth = 36,
-                kLeastHeightForLargeDiagram = 11, kLeastPresentedWidth = 26;
+                kLeastHeightForLargeDiagram = 11, kLeastHeightForDiagram = 9, kLeastPresentedWidth = 26;
 constexpr qreal kMostDiagramShare = 0.56, kMostPresentedShare = 0.5; ///< Of the view's height, if something stands below it.
 } // namespace
 
@@ -327,16 +327,25 @@ bool TimelineView::isFolded() const
 {
     if (m_isCovered || m_picture.isBeforeFirstRun())
         return false;
-    const bool isOver = showsEnd() && m_timeline->latest().onTheWay().isEmpty();
+    const bool isOver = showsEnd() && std::ranges::none_of(m_timeline->latest().onTheWay(), &Moment::OnItsWay::isHeld);
     return m_wantsFolded.value_or(isOver || height() < kLeastHeightForLargeDiagram * fontMetrics().height());
+}
+
+bool TimelineView::showsDiagram() const
+{
+    if (!m_hasDiagram || m_given)
+        return false;
+    if (showsOnlyDiagram() || m_picture.isBeforeFirstRun())
+        return true;
+    const qreal em = fontMetrics().height();
+    const bool isOfOtherProgram = m_model.experiment().clients == 0;
+    const bool isIllegible = m_picture.hidesLaterRows && width() < kLeastPresentedWidth * em; // As beside the storage layers.
+    return !isOfOtherProgram && !isIllegible && height() >= kLeastHeightForDiagram * em;
 }
 
 void TimelineView::refreshDiagram() const
 {
-    const bool isOfOtherProgram = !m_picture.isBeforeFirstRun() && m_model.experiment().clients == 0;
-    const bool isIllegible = m_picture.hidesLaterRows && !showsOnlyDiagram() &&
-                             width() < kLeastPresentedWidth * fontMetrics().height(); // As beside the storage layers.
-    m_diagram->setVisible(m_hasDiagram && !m_given && !isOfOtherProgram && !isIllegible);
+    m_diagram->setVisible(showsDiagram());
     if (m_diagram->isHidden())
         return;
     const SystemDiagram diagram = m_picture.diagram();

@@ -105,6 +105,7 @@ private:
     void refreshDiagram() const;
     bool isFolded() const;
     bool showsEnd() const;
+    bool showsDiagram() const;
     bool showsOnlyDiagram() const;
     int largeHeightOf(const SystemDiagram &diagram) const;
     void act(const DiagramAction &action);

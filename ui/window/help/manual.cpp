@@ -79,8 +79,8 @@ QString shortcutsPage(const QList<const QAction *> &actions)
                        "the selected cell."),
         ManualText::tr("In “Edit steps”, the arrow keys select a step, Ctrl and an arrow key move it, and Delete removes it. Tab "
                        "moves to the available steps, and Space adds one."),
-        ManualText::tr(
-            "When several workers are waiting in a paused run, Alt+1, Alt+2 and so on advance that worker by one step."),
+        ManualText::tr("In the Lab, F7 or Ctrl+D lists the actions on the diagram, and Ctrl+H covers the server. In a paused "
+                       "race, Alt+1 to Alt+9 step that worker."),
         ManualText::tr(
             "In this window, Ctrl+F searches the manual, Enter goes to the next match, and Escape closes the window.")};
     return blocks.join(QStringLiteral("\n\n"));

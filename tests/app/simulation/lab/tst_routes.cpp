@@ -58,6 +58,8 @@ class TestRoutes : public QObject
 
     static Case caseOf(const Experiment &experiment)
     {
+        if (!experiment.fault.place)
+            return lostReplyCase(sweepSettings(experiment));
         const QList<Case> cases = killPointCases(sweepSettings(experiment));
         return *std::ranges::find(cases, experiment.fault.place, [](const Case &one) { return one.experiment.fault.place; });
     }

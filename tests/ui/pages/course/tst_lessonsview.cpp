@@ -450,6 +450,8 @@ private Q_SLOTS:
             if (!picker)
                 continue;
             QTest::keyClick(picker, Qt::Key_End);
+            if (box != page().boxes().constLast())
+                QTest::keyClick(picker, Qt::Key_Up); // Before the reply.
             last = box;
         }
         runLesson();

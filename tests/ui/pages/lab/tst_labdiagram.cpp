@@ -162,7 +162,14 @@ private Q_SLOTS:
             &playback(), &PlaybackModel::momentChanged, &context, [&] { seen += visibleText(); }, Qt::QueuedConnection);
         almostFullSpeed();
         press("run");
-        settle(); // It asks nothing.
+        QTRY_VERIFY(m_window->session().state() == LabSession::State::Paused && diagram().texts().contains("no reply"));
+        QVERIFY(!m_window->view().predictions().isAsking());
+        for (const bool isPresenting : {true, false}) {
+            m_window->setPresenting(isPresenting);
+            QVERIFY(diagram().diagram().isCovered);
+        }
+        press("run");
+        settle();
         QCOMPARE(now().verdict(), Verdict::Duplicate);
         QVERIFY(seen.contains("NEW: job 2"));
         QVERIFY2(!seen.contains(QRegularExpression("killed|crashed|twice|2 jobs|busy|worker 1")), qPrintable(seen));

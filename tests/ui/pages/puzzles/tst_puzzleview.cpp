@@ -213,7 +213,8 @@ class TestPuzzleView : public QObject, WindowTest
         QVERIFY2(cause.startsWith("The original server failed"), qPrintable(cause));
         const bool isRace = !cause.contains("(killed");
         QCOMPARE(countOf(shown, EventKind::Killed), isRace ? 0 : 1);
-        QCOMPARE(shown.latest().workers().size(), design.hasOutbox() ? 3 : 2);
+        const bool needsNoRetry = !isRace && shown.latest().kill()->replied;
+        QCOMPARE(shown.latest().workers().size(), (needsNoRetry ? 1 : 2) + int(design.hasOutbox()));
         QVERIFY(!isRace || countOf(shown, EventKind::StepBlocked) > 0); // "The second worker waits."
         QVERIFY(label("result").contains(QStringLiteral("✓")));
         QCOMPARE(find<QPushButton>("lessonPrimary")->text(), "Next");

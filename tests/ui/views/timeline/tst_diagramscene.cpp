@@ -3,7 +3,7 @@
 #include "support/labtest.h"
 #include "support/randomruns.h"
 #include "ui/views/timeline/scenechecks.h"
-#include "views/timeline/diagramscene.h"
+#include "views/timeline/foldeddiagram.h"
 #include "views/timeline/model/timelinemodel.h"
 
 #include <QApplication>

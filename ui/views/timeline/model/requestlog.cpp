@@ -15,11 +15,8 @@ void RequestLog::add(const Event &event, int index, const Moment &moment)
     switch (event.kind) {
     case EventKind::RequestSent: addAttempt(event, index, assessment.indexOf(*event.request)); break;
     case EventKind::RequestReceived:
-        if (event.request) {
-            const Place place = m_attemptOfWorker[event.worker] = locate(event.client, event.tryNo, event.request->rid);
-            if (Attempt *attempt = attemptAt(place); attempt && attempt->received < 0)
-                attempt->received = index;
-        }
+        if (event.request)
+            m_attemptOfWorker[event.worker] = locate(event.client, event.tryNo, event.request->rid);
         break;
     case EventKind::RequestLost: setOutcome(locate(event.client, event.tryNo, event.request->rid), index); break;
     case EventKind::Replied: addReply(event, index); break;

@@ -18,9 +18,8 @@ public:
         int tryNo = 0;
         QString rid;
         int sent = -1;
-        int received = -1; ///< By a worker.
-        int outcome = -1;  ///< The reply, the worker's death or the loss of the request.
-        int ended = -1;    ///< The client stopped waiting.
+        int outcome = -1; ///< The reply, the worker's death or the loss of the request.
+        int ended = -1;   ///< The client stopped waiting.
         int backoff = -1;
     };
     struct Row
