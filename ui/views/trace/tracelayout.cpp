@@ -20,13 +20,11 @@ using TraceStyle = TraceFont::Style;
 constexpr qreal kTraceLine = 1.25, kTraceHeader = 1.55, kTraceTextGap = 0.6, kCaptionIndent = 0.95, kThinLanePitch = 1.05;
 constexpr qreal kLaneTitleGap = 0.8, kMinCaptionRoom = 12, kRoomyCaption = 21, kMaxLaneSpread = 2.2, kChangePadding = 0.9;
 constexpr qreal kShortTitleGap = 0.22, kMaxThinLanesShare = 0.4;
-constexpr qreal kMinSecondColumn = 8.5, kMinThirdColumn = 13;
-constexpr qreal kColumnGap = 0.25, kColumnBarInset = 0.9, kColumnBarPitch = 0.8, kColumnArrowRoom = 1.3;
+constexpr qreal kMinThirdColumn = 13, kColumnGap = 0.25, kColumnBarInset = 0.9, kColumnBarPitch = 0.8, kColumnArrowRoom = 1.3;
 
 int fittingColumnCount(const RunTrace &trace, qreal widthInUnits)
 {
-    const int least = widthInUnits < 2 * kMinSecondColumn ? 1 : 2;
-    return std::min(int(trace.columns.size()), std::max(least, int(widthInUnits / kMinThirdColumn)));
+    return std::min(int(trace.columns.size()), std::max(2, int(widthInUnits / kMinThirdColumn)));
 }
 
 qreal laneWidth(const TraceLane &lane, const TraceFont &font)

@@ -16,6 +16,17 @@ constexpr qreal kTraceMargin = 3;
 constexpr qreal kHiddenRowsLine = 1.5; ///< In units of the font size.
 constexpr int kLargestAudienceText = 21, kUsualAudienceText = 20,
               kSmallestAudienceText = 16; ///< In pixels, in a window of 1280 by 720.
+
+/// In narrower columns, a row would wrap until it is higher than the view.
+TraceFont fontForColumns(const TraceFont &usual, const RunTrace &trace, qreal width)
+{
+    constexpr qreal leastWidth = 17; // In font sizes.
+    if (trace.columns.isEmpty() || width >= leastWidth * usual.size())
+        return usual;
+    QFont smaller = usual.font(TraceFont::Style::Regular);
+    smaller.setPixelSize(std::max(1, int(width / leastWidth)));
+    return TraceFont(smaller);
+}
 } // namespace
 
 TraceView::TraceView(QWidget *parent) : QAbstractScrollArea(parent), m_font(font()), m_footerFrame(new QWidget(viewport()))
@@ -114,7 +125,8 @@ TraceLayout TraceView::presentedLayout(const RunTrace &expected) const
 const TraceLayout &TraceView::traceLayout() const
 {
     if (!m_layout)
-        m_layout = m_expected ? presentedLayout(*m_expected) : TraceLayout(m_trace, m_font, traceWidth());
+        m_layout = m_expected ? presentedLayout(*m_expected)
+                              : TraceLayout(m_trace, fontForColumns(m_font, m_trace, traceWidth()), traceWidth());
     return *m_layout;
 }
 

@@ -127,12 +127,14 @@ class TestRoutes : public QObject
         QVERIFY(design.open(QIODevice::WriteOnly) && design.write(QJsonDocument(json).toJson()) > 0);
         design.close();
         const QString saved = folder.filePath("run.retrylab");
-        QStringList arguments{"check", design.fileName(), "--kill", caseOf(drawn).id, "--save-run", saved};
+        QStringList arguments{"check", design.fileName(), "--save-run", saved};
+        if (!drawn.fault.losesReply) // The command takes one of the two.
+            arguments << "--kill" << caseOf(drawn).id;
         const QList<CommandSpec> commands = commandTable();
         const CommandSpec &check = *std::ranges::find(commands, QString("check"), &CommandSpec::name);
         Experiment accepted;
         accepted.design = drawn.design;
-        accepted.fault.place = drawn.fault.place;
+        accepted.fault.place = drawn.fault.losesReply ? FaultPlace() : drawn.fault.place;
         for (const ExperimentField &field : experimentFields()) {
             const QString option = QString::fromUtf16(field.option), value = field.text(drawn);
             const auto *known = check.findNamed(option);
