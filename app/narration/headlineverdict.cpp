@@ -182,8 +182,10 @@ QString verdictText(const Moment &end, const Judgement &judgement)
     };
     if (judgement.qualifier == Qualifier::Uncertain)
         return HeadlineText::tr("No verdict: an earlier run left matching rows.");
-    if (judgement.qualifier == Qualifier::FaultMissed)
-        return HeadlineText::tr("Not tested.");
+    if (judgement.qualifier == Qualifier::FaultMissed) {
+        const bool hadOtherKill = hasMissedKillPoint(end) && end.kill() && end.kill()->byHand;
+        return hadOtherKill ? HeadlineText::tr("The kill point was not tested.") : HeadlineText::tr("Not tested.");
+    }
     if (isBad(judgement.verdict))
         return outcomeText(end, judgement);
     if (judgement.qualifier != Qualifier::Repaired && std::ranges::any_of(end.clients(), wasJustRefused))

@@ -100,6 +100,11 @@ QString missedFaultClause(const Moment &now)
     case MissedFault::KillPoint:
     case MissedFault::None: break;
     }
+    const std::optional<Moment::Kill> &kill = now.kill();
+    const FaultPlace::Index planned = now.experiment().fault.place.step();
+    const bool wasKilledFirst = kill && kill->byHand && !kill->relay && kill->tryNo == 1 && planned && kill->step <= *planned;
+    if (wasKilledFirst && now.experiment().clients == 1)
+        return ReasonText::tr("your kill came first; to test it alone, choose None as the fault");
     return now.totals().killsAfterSkipping > 0 ? ReasonText::tr("the worker at the kill point had skipped the work")
                                                : ReasonText::tr("nothing crashed at the kill point");
 }

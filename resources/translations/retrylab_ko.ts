@@ -4850,6 +4850,10 @@
         <source>Tested with crashes in place of the lost reply.</source>
         <translation>응답 유실 대신 비정상 종료로 테스트했습니다.</translation>
     </message>
+    <message>
+        <source>The kill point was not tested.</source>
+        <translation>종료 지점은 테스트하지 못했습니다.</translation>
+    </message>
 </context>
 <context>
     <name>InterventionText</name>
@@ -9837,6 +9841,10 @@
     <message>
         <source>the ID had been stored with another payload, so the request was not taken for a retry</source>
         <translation>같은 번호가 다른 내용으로 저장되어 있어서 재시도로 보지 않았습니다</translation>
+    </message>
+    <message>
+        <source>your kill came first; to test it alone, choose None as the fault</source>
+        <translation>그보다 먼저 직접 강제 종료했습니다. 그것만 테스트하려면 장애를 ‘없음’으로 두세요</translation>
     </message>
 </context>
 <context>

@@ -104,14 +104,15 @@ void LabView::showGuarantees()
 {
     GuaranteeRow &row = m_columns.setup->guarantees();
     const bool isWanted = m_toggles.isOpen(PanelToggles::Guarantees);
-    m_outcomes.setEnabled(isWanted && !m_playback.live().events().isEmpty()); // Not before the lab file is open.
+    m_outcomes.setEnabled(isWanted && !isServerCovered() &&
+                          !m_playback.live().events().isEmpty()); // Not before the lab file is open.
     m_toggles.action(PanelToggles::Guarantees)->setEnabled(m_report.showsGuarantees || !m_playback.isPresenting());
     if (isWanted && m_report.showsGuarantees) {
         row.setDesign(experiment().design, GuaranteeSettings::of(experiment())); // The row is just below these settings.
         row.setCaveat(uncoveredFaultsText(m_playback.timeline().latest()));
     }
     reservePlace(row, isWanted); // So that Run does not move when it appears.
-    row.setVisible(isWanted && m_report.showsGuarantees);
+    row.setVisible(isWanted && m_report.showsGuarantees && !isServerCovered());
 }
 
 /// The account of the events goes under the trace on the presenter's key. Screen readers always have it.

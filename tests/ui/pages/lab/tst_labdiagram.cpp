@@ -2,6 +2,7 @@
 #include "ui/views/timeline/diagramreader.h"
 #include "ui/views/trace/tracereader.h"
 #include "ui/window/windowtest.h"
+#include "views/guarantees/guaranteerow.h"
 #include "widgets/style.h"
 
 #include <QLabel>
@@ -70,6 +71,29 @@ private Q_SLOTS:
         finish();
         QCOMPARE(countsByShell(file()), "1,1");
         QCOMPARE(now().clients()[0].tryNo, 2);
+    }
+
+    void aKillByHandBeforeTheKillPointIsExplained()
+    {
+        openWindow({1366, 768});
+        m_window->view().setExperiment(LabTest::experiment(u"one-commit", "before-commit"));
+        stepUntil([this] { return now().workers().value(0).inTransaction; });
+        QVERIFY(diagram().choose(DiagramReader::on(Choice::Kind::Kill, 0)));
+        QTRY_COMPARE(now().totals().kills, 1);
+        finish();
+        QCOMPARE(label("headlineText"), "The kill point was not tested.");
+        QCOMPARE(headlineDetail(), "Your kill came first; to test it alone, choose None as the fault.");
+    }
+
+    void theCoverHidesTheOutcomesAtTheKillPoints()
+    {
+        openWindow({1366, 768});
+        m_window->view().panelAction(PanelToggles::Guarantees)->setChecked(true);
+        finish();
+        QTRY_VERIFY(m_window->view().outcomes().shown().isWhole());
+        QVERIFY(diagram().choose(DiagramReader::ofKind(DiagramAction::Kind::Cover)));
+        QVERIFY(m_window->view().outcomes().shown().outcomes.isEmpty());
+        QVERIFY(!m_window->view().findChild<GuaranteeRow *>()->isVisible());
     }
 
     void aKillInARewoundRunReplaysItAndSparesTheOthers()
