@@ -33,7 +33,10 @@ DiagramView::DiagramView() : m_font(font())
     m_motion.setEndValue(1.0);
     m_motion.setDuration(kTravelMs);
     m_motion.setEasingCurve(QEasingCurve::InOutQuad);
-    connect(&m_motion, &QVariantAnimation::valueChanged, this, &DiagramView::invalidate);
+    connect(&m_motion, &QVariantAnimation::valueChanged, this, [this](const QVariant &progress) {
+        if (progress.toReal() > 0)
+            invalidate();
+    });
     connect(&m_motion, &QVariantAnimation::finished, this, &DiagramView::invalidate);
     retranslate();
 }
@@ -50,7 +53,9 @@ void DiagramView::setDiagram(const SystemDiagram &diagram, const State &state, b
     }
     m_diagram = diagram;
     m_state = state;
-    invalidate();
+    m_scene.reset();
+    if (!isMoving()) // Otherwise the next frame of the motion paints it, apart from the tables and the trace.
+        update();
 }
 
 void DiagramView::invalidate()
