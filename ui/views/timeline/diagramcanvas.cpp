@@ -115,7 +115,7 @@ void DiagramCanvas::addBlankChips(const DiagramCard &card, QRectF &line)
     for (int chip = 0; chip < std::min<qsizetype>(card.rows.size(), kMaxChips); ++chip) {
         add({.tone = card.areRowsStruck ? Tone::Bad : Tone::Transaction,
              .rect = QRectF(line.right() - side, line.center().y() - side / 2, side, side),
-             .isDashed = true,
+             .isDashed = !card.areRowsStruck,
              .isStruck = card.areRowsStruck});
         line.setRight(line.right() - side - m_em * kChipGap);
     }
