@@ -177,8 +177,11 @@ private:
         const QString state = stateText(message);
         const QString sign = m_options.showsControls && !actions.isEmpty() ? u" ▾"_s : QString();
         const bool isLost = message.state == MessageState::Lost;
-        const bool showsState = isLost || (message.state == MessageState::Delayed && !hasRoomBelow);
-        const QString text = showsState ? (isLost ? u"✕ "_s : QString()) + state : message.text;
+        QString text = message.text;
+        if (isLost)
+            text = u"✕ "_s + state;
+        else if (message.state == MessageState::Delayed && !hasRoomBelow)
+            text = state;
         const SceneShape resting = pill(message, text, sign, route.middle);
 
         const QString name = (message.isReply ? TimelineText::tr("reply to %1, attempt %2")

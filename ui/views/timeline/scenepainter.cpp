@@ -59,7 +59,9 @@ private:
         const qreal radius = m_font.em() * 0.25;
         switch (shape.kind) {
         case SceneShape::Kind::Box:
-            m_painter.setPen(highlighted ? QPen(m_colors.transaction, 2.5) : QPen(ink, shape.tone == Tone::Bad ? 1.5 : 1, style));
+            m_painter.setPen(QPen(ink, shape.tone == Tone::Bad ? 1.5 : 1, style));
+            if (highlighted)
+                m_painter.setPen(QPen(m_colors.transaction, 2.5));
             m_painter.setBrush(fill);
             m_painter.drawRoundedRect(shape.rect, radius, radius);
             break;
