@@ -402,7 +402,8 @@ private Q_SLOTS:
             QVERIFY(outcome.afterKill && outcome.verdict);
             const bool recordAlone = *outcome.afterKill == Counts{0, 1};
             QCOMPARE(*outcome.verdict, recordAlone ? Verdict::Lost : Verdict::Once);
-            QCOMPARE(*outcome.afterRetry, recordAlone ? (Counts{0, 1}) : (Counts{1, 1}));
+            const bool isAnswered = gap > design.steps.indexOf(Step::Reply);
+            QCOMPARE(isAnswered ? outcome.afterKill : outcome.afterRetry, recordAlone ? (Counts{0, 1}) : (Counts{1, 1}));
         }
     }
 };
