@@ -794,17 +794,18 @@ private Q_SLOTS:
     void wrongArguments_data()
     {
         QTest::addColumn<QString>("arguments");
-        for (const char *arguments : {"", "kill-points", "nothing -o /tmp/a.png", "kill-points -o /tmp/a.gif", "check -o /tmp/a.png", "compare one-commit -o /tmp/a.png",
-                                      "check no-such -o /tmp/a.png", "check one-commit --kill nowhere -o /tmp/a.png",
-                                      "kill-points --width 7 -o /tmp/a.png", "kill-points --scale 9 -o /tmp/a.png",
-                                      "kill-points --theme blue -o /tmp/a.png", "kill-points --parts rail,nose -o /tmp/a.png",
-                                      "kill-points --nonsense -o /tmp/a.png"})
+        for (const char *arguments : {"", "kill-points", "nothing -o FOLDER/a.png", "kill-points -o FOLDER/a.gif", "check -o FOLDER/a.png", "compare one-commit -o FOLDER/a.png",
+                                      "check no-such -o FOLDER/a.png", "check one-commit --kill nowhere -o FOLDER/a.png",
+                                      "kill-points --width 7 -o FOLDER/a.png", "kill-points --scale 9 -o FOLDER/a.png",
+                                      "kill-points --theme blue -o FOLDER/a.png", "kill-points --parts rail,nose -o FOLDER/a.png",
+                                      "kill-points --nonsense -o FOLDER/a.png"})
             QTest::newRow(arguments) << QString(arguments);
     }
     void wrongArguments()
     {
         QFETCH(QString, arguments);
-        const FigureCommandResult ended = runFigure(arguments.split(u' ', Qt::SkipEmptyParts));
+        const QTemporaryDir folder;
+        const FigureCommandResult ended = runFigure(arguments.split(u' ', Qt::SkipEmptyParts).replaceInStrings("FOLDER", folder.path()));
         QCOMPARE(ended.code, 2);
         QCOMPARE(ended.errors.count(u'\n'), 1);
     }
