@@ -69,8 +69,7 @@ class TestCopy : public QObject, private WindowTest
     {
         const auto geometries = [this] {
             QList<QRect> places;
-            for (int pass = 0; pass < 8; ++pass) // Each level of nested layouts takes one pass.
-                QCoreApplication::sendPostedEvents();
+            finishLayout();
             for (const QWidget *part : shownPartsOf(*m_window))
                 places << part->geometry();
             return places;

@@ -22,12 +22,6 @@ protected:
     QString place() const { return find<QToolButton>("lecturePlace")->text(); }
     bool isAsking() const { return m_window->view().findChild<HeadlineBar *>()->isAsking(); }
     QString headline() const { return m_window->view().findChild<QLabel *>("headlineText")->text(); }
-    /// Each level of nested layouts takes one pass.
-    static void finishLayout()
-    {
-        for (int pass = 0; pass < 6; ++pass)
-            QCoreApplication::sendPostedEvents();
-    }
     void savePicture(const QString &name) const
     {
         finishLayout();

@@ -121,7 +121,7 @@ private Q_SLOTS:
         for (const Event &event : events) {
             moment.apply(event);
             table.show(moment);
-            QCoreApplication::sendPostedEvents();
+            finishLayout();
             QVERIFY2(isWhole(2), qPrintable(QString("%1 of %2 pixels").arg(view.columnWidth(2)).arg(view.viewport()->width())));
         }
         QVERIFY(isWhole(1) && isWhole(3));

@@ -43,12 +43,6 @@ class TestPageLayout : public QObject, PagesTest
         const auto *area = qobject_cast<QScrollArea *>(find<QStackedWidget>()->currentWidget());
         return area->verticalScrollBar()->maximum() > 0 || area->horizontalScrollBar()->maximum() > 0;
     }
-    /// Each level of nested layouts takes one pass.
-    static void finishLayout()
-    {
-        for (int pass = 0; pass < 8; ++pass)
-            QCoreApplication::sendPostedEvents();
-    }
     void savePicture(const QString &name) const
     {
         finishLayout();

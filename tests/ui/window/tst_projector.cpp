@@ -100,8 +100,7 @@ class TestProjector : public QObject, private WindowTest
 
     void savePicture(const QString &stop) const
     {
-        for (int pass = 0; pass < 8; ++pass) // Each level of nested layouts takes one pass.
-            QCoreApplication::sendPostedEvents();
+        finishLayout();
         if (const QString folder = qEnvironmentVariable("RETRYLAB_PICTURES"); !folder.isEmpty())
             m_window->grab().save(
                 QStringLiteral("%1/%2-%3-%4.png").arg(folder, Language::current()).arg(m_window->width()).arg(stop));

@@ -270,7 +270,7 @@ private Q_SLOTS:
         find<LectureView>()->hideAnswer();
         QEvent languageChange(QEvent::LanguageChange);
         QCoreApplication::sendEvent(find<LectureView>(), &languageChange);
-        QCoreApplication::sendPostedEvents();
+        finishLayout();
         QVERIFY(!find<QPlainTextEdit>("answerTitle")->isVisible()); // The class may still see the window.
         for (const auto &[action, name, part] : {std::tuple("exportPowerPoint", "a.pptx", "ppt/slides/slide3.xml"),
                                                  std::tuple("exportWord", "a.docx", "word/document.xml")}) {

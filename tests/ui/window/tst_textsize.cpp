@@ -89,7 +89,7 @@ class TestTextSize : public QObject, private PagesTest
     static void check(QWidget &top, const QString &name)
     {
         QCoreApplication::processEvents();
-        QCoreApplication::sendPostedEvents(); // Wrapped text can need a second pass of the layout.
+        finishLayout();
         if (const QString folder = qEnvironmentVariable("RETRYLAB_PICTURES"); !folder.isEmpty())
             top.grab().save(QDir(folder).filePath(name + u'-' + QTest::currentDataTag() + ".png"));
         const int least = QFontInfo(QApplication::font()).pixelSize();

@@ -5,6 +5,7 @@
 #include "pages/lab/bars/savedrunbar.h"
 #include "pages/lab/settings/killpointlist.h"
 #include "pages/lab/tracecolumn.h"
+#include "support/finishlayout.h"
 #include "support/i18n/language.h"
 #include "support/labtest.h"
 #include "views/guarantees/guaranteechip.h"
@@ -140,7 +141,7 @@ protected:
     {
         if (auto *toggle = find<QAction>(name); !toggle->isChecked()) {
             toggle->trigger();
-            QCoreApplication::sendPostedEvents();
+            finishLayout();
         }
     }
     SpeedMenu &speed() const { return *find<SpeedMenu>(); }
@@ -162,13 +163,13 @@ protected:
         auto *tabs = find<QTabBar>(bar);
         QVERIFY2(tabs && tabs->isVisible() && tabs->isTabEnabled(index), bar);
         QTest::mouseClick(tabs, Qt::LeftButton, {}, tabs->tabRect(index).center());
-        QCoreApplication::sendPostedEvents();
+        finishLayout();
     }
     void showLabTab(TraceColumn::Tab tab) const { clickTab("labTabs", tab); }
     void showDesigns() const
     {
         m_window->showPage(MainWindow::Page::Designs);
-        QCoreApplication::sendPostedEvents();
+        finishLayout();
     }
     GuaranteeView &designTable() const { return *find<DesignsView>()->findChild<GuaranteeView *>(); }
     /// Clicks the title of the first row with this design on the page "Designs".
@@ -187,7 +188,7 @@ protected:
         QVERIFY(cell.isValid());
         designTable().scrollTo(cell);
         QTest::mouseClick(designTable().viewport(), Qt::LeftButton, {}, designTable().visualRect(cell).center());
-        QCoreApplication::sendPostedEvents();
+        finishLayout();
     }
     /// In the selected row of the page "Designs".
     QModelIndex designCell(FaultClass fault) const { return designTable().currentIndex().siblingAtColumn(1 + int(fault)); }
@@ -201,7 +202,7 @@ protected:
     void showLecturePage() const
     {
         m_window->showPage(MainWindow::Page::Lecture);
-        QCoreApplication::sendPostedEvents();
+        finishLayout();
     }
     /// From the first of them.
     void presentSlides(const QList<SavedRun> &slides) const
@@ -218,7 +219,7 @@ protected:
         QVERIFY(saveRuns(runs, path));
         m_window->openGiven(path);
         QTRY_VERIFY(find<SavedRunBar>() && find<SavedRunBar>()->runs().size() == runs.size());
-        QCoreApplication::sendPostedEvents();
+        finishLayout();
     }
     /// Puts the saved run that is shown beside the first other one of its file.
     void compareSavedRuns() const
@@ -227,7 +228,7 @@ protected:
         QVERIFY(button->isVisible() && button->isEnabled());
         Q_EMIT button->menu()->aboutToShow();
         button->menu()->actions().constFirst()->trigger();
-        QCoreApplication::sendPostedEvents();
+        finishLayout();
     }
     KillPointList &killPoints() const { return *find<KillPointList>(); }
     /// The word beside each kill point.
@@ -259,7 +260,7 @@ protected:
         fullSpeed();
         press("run");
         settle();
-        QCoreApplication::sendPostedEvents();
+        finishLayout();
     }
     /// Waits for this guarantee of the run on the lab page, and plays its counterexample. Returns false if there is none.
     bool playFailureUnder(FaultClass fault)
@@ -320,7 +321,7 @@ protected:
     /// The relay's kill points follow the worker's.
     void clickGap(int gap)
     {
-        QCoreApplication::sendPostedEvents(); // The list may be about to change its height.
+        finishLayout(); // The list may be about to change its height.
         QTest::mouseClick(&killPoints(), Qt::LeftButton, {}, killPoints().pointCentre(gap));
         QCOMPARE(killPoints().currentItem(), gap);
     }
@@ -378,7 +379,7 @@ protected:
         const bool isOfLab = m_window->view().isVisible() && (qstrcmp(name, "why") == 0 || qstrcmp(name, "whyTitle") == 0);
         if (isOfLab && m_window->view().playback().isPresenting())
             openPanel("showExplanation");
-        QCoreApplication::sendPostedEvents();
+        finishLayout();
         const QWidget *scope = isOfLab ? static_cast<const QWidget *>(&m_window->view()) : m_window.get();
         const auto *widget = scope->findChild<QWidget *>(QString::fromUtf8(name));
         if (isOfLab && (!widget || !widget->isVisible()))

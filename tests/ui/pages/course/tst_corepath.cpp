@@ -40,8 +40,7 @@ class TestCorePath : public QObject, WindowTest
     void picture(const QString &name)
     {
         if (const QString folder = qEnvironmentVariable("RETRYLAB_PICTURES"); !folder.isEmpty()) {
-            for (int level = 0; level < 12; ++level)
-                QCoreApplication::sendPostedEvents();
+            finishLayout();
             m_window->grab().save(folder + "/core-" + name + ".png");
         }
     }

@@ -85,12 +85,6 @@ class TestLessonsView : public QObject, WindowTest
             click<QPushButton>("runAnyway");
         QTRY_VERIFY(find<QLabel>("lessonAfter")->isVisible());
     }
-    /// Each level of nested layouts posts a request to the next.
-    static void finishLayout()
-    {
-        for (int level = 0; level < 12; ++level)
-            QCoreApplication::sendPostedEvents();
-    }
     void savePicture(const QString &name)
     {
         if (const QString folder = qEnvironmentVariable("RETRYLAB_PICTURES"); !folder.isEmpty()) {

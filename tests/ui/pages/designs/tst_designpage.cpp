@@ -131,7 +131,7 @@ private Q_SLOTS:
         QCOMPARE(designTable().currentIndex().data().toString(), findDesign(u"effect-only")->title());
         click<QToolButton>("redo");
         QCOMPARE(steps(), edited);
-        QCoreApplication::sendPostedEvents();
+        finishLayout();
         click<QToolButton>("removeDesign");
         QCOMPARE(designTable().model()->rowCount(), rows);
         click<QToolButton>("undo");

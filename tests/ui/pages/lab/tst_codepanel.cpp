@@ -130,7 +130,7 @@ private Q_SLOTS:
     void longLinesGoOnFurtherIn()
     {
         beginKilled();
-        QCoreApplication::sendPostedEvents();
+        finishLayout();
         int wrapped = 0;
         for (QTextBlock line = find<MarkedCode>("code")->document()->begin(); line.isValid(); line = line.next()) {
             const QTextLayout &parts = *line.layout();

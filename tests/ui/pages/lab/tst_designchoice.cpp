@@ -73,8 +73,7 @@ private Q_SLOTS:
             for (const Design &design : builtInDesigns()) {
                 take(design);
                 QTRY_COMPARE(button->text(), design.title());
-                for (int pass = 0; pass < 6; ++pass) // Each level of nested layouts takes one pass.
-                    QCoreApplication::sendPostedEvents();
+                finishLayout();
                 if (button->shownText() != design.title())
                     shortened << button->shownText();
             }

@@ -24,7 +24,7 @@ class TestExplanation : public QObject, WindowTest
 
     bool isWhollyInView() const
     {
-        QCoreApplication::sendPostedEvents();
+        finishLayout();
         const auto *text = panel() ? panel()->findChild<QTextEdit *>() : nullptr;
         return text && text->viewport()->visibleRegion().boundingRect() == text->rect() &&
                text->document()->size().height() <= text->height();

@@ -72,7 +72,7 @@ private Q_SLOTS:
         runInLab(traffic);
         collect();
         m_window->view().findChild<PlaybackModel *>()->seek(60); // The picture of the running system.
-        QCoreApplication::sendPostedEvents();
+        finishLayout();
         collect();
 
         static const QRegularExpression markup(R"(</?\w+[^>]*>|&#?\w+;)");

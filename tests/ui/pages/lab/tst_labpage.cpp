@@ -25,8 +25,7 @@ class TestLabPage : public QObject, WindowTest
     QRect placeOf(const QWidget *widget) const { return {widget->mapTo(m_window.get(), QPoint()), widget->size()}; }
     QList<QRect> fixedPlaces() const
     {
-        for (int pass = 0; pass < 10; ++pass) // Each level of nested layouts takes one.
-            QCoreApplication::sendPostedEvents();
+        finishLayout();
         return {placeOf(find<SetupColumn>()), placeOf(find<TableColumn>()), placeOf(find<QWidget>("runButton"))};
     }
     void run()

@@ -164,8 +164,7 @@ private Q_SLOTS:
         chooseDesign(u"one-commit");
         for (int width = 1024; width <= 1400; width += 16) {
             m_window->resize(width, 768);
-            for (int pass = 0; pass < 6; ++pass) // Each level of nested layouts takes one pass.
-                QCoreApplication::sendPostedEvents();
+            finishLayout();
             QVERIFY2(button->shownText() == button->text(), qPrintable(QString::number(width)));
         }
     }

@@ -34,12 +34,6 @@ class TestMainPage : public QObject, WindowTest
 {
     Q_OBJECT
 
-    /// Each level of nested layouts takes one pass.
-    static void finishLayout()
-    {
-        for (int pass = 0; pass < 10; ++pass)
-            QCoreApplication::sendPostedEvents();
-    }
     template<typename T>
     QList<T *> visible() const
     {

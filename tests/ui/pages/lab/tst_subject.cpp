@@ -235,7 +235,7 @@ private Q_SLOTS:
         openAsSavedRun();
         auto *outcomes = lab().findChild<QListWidget *>("cutOutcomes");
         QTRY_VERIFY(outcomes->isVisible());
-        QCoreApplication::sendPostedEvents();
+        finishLayout();
         QTest::mouseClick(outcomes->viewport(), Qt::LeftButton, {}, outcomes->visualItemRect(outcomes->item(1)).center());
         QTRY_COMPARE(headline(), "1 request, 1 job: done once.");
         QCOMPARE(lab().subject(), PageSubject::LiveRun);

@@ -132,8 +132,7 @@ class TestPuzzleView : public QObject, WindowTest
     void savePicture(const QString &name)
     {
         if (const QString folder = qEnvironmentVariable("RETRYLAB_PICTURES"); !folder.isEmpty()) {
-            for (int level = 0; level < 12; ++level) // Each level of nested layouts posts a request to the next.
-                QCoreApplication::sendPostedEvents();
+            finishLayout();
             m_window->grab().save(QDir(folder).filePath(name + ".png"));
         }
     }

@@ -61,7 +61,7 @@ private Q_SLOTS:
         openWindow({1366, 768});
         m_window->showPage(MainWindow::Page::Retention);
         waitForResult();
-        QCoreApplication::sendPostedEvents();
+        finishLayout();
     }
     void cleanup() { tidyUp(); }
 

@@ -21,13 +21,12 @@ class TestRunViewer : public QObject, WindowTest
         return find<Pages>()->current()->findChild<T *>(name);
     }
 
-    void finishLayout()
+    /// Painting can make the diagram ask for more height.
+    void finishPaintedLayout()
     {
-        for (int pass = 0; pass < 12; ++pass) {
-            QCoreApplication::sendPostedEvents();
-            if (pass == 6) // Painting can make the diagram ask for more height.
-                onPage<TimelineView>()->repaint();
-        }
+        finishLayout();
+        onPage<TimelineView>()->repaint();
+        finishLayout();
     }
 
     void run(const Experiment &experiment)
@@ -36,7 +35,7 @@ class TestRunViewer : public QObject, WindowTest
         fullSpeed();
         press("run");
         settle();
-        finishLayout();
+        finishPaintedLayout();
     }
 
     /// The faults, the last reply, and the step that repeated an effect, or else the last lookup that found a record.
@@ -91,7 +90,7 @@ class TestRunViewer : public QObject, WindowTest
     {
         for (const int width : {1366, 1024}) {
             m_window->resize(width, 768);
-            finishLayout();
+            finishPaintedLayout();
             const QString label = QString("%1-%2-%3").arg(QTest::currentDataTag(), name).arg(width);
             if (const QString folder = qEnvironmentVariable("RETRYLAB_PICTURES"); !folder.isEmpty())
                 m_window->grab().save(folder + u'/' + label + ".png");
@@ -180,7 +179,7 @@ private Q_SLOTS:
             auto *diagram = onPage<TimelineView>();
             const TablePanel &jobs = onPage<RunTables>()->table(ShownTable::Which::Jobs);
             QTRY_COMPARE(jobs.rowCount(), 2);
-            finishLayout();
+            finishPaintedLayout();
             TraceReader(diagram).press(Qt::Key_Return);
             QCOMPARE(jobs.highlightedRows(), QList{1});
             const QImage second = diagram->grab().toImage();

@@ -111,7 +111,7 @@ private Q_SLOTS:
         diagram.unfold();
         for (int row = 0; row < trace.view().itemCount(); ++row) {
             trace.clickRow(row);
-            QCoreApplication::sendPostedEvents();
+            finishLayout();
             QCOMPARE(trace.view().currentItem(), row);
             for (const char *action : {"Drop", "Duplicate", "Delay"})
                 QVERIFY2(diagram.offers(DiagramReader::inFlight(action)) == trace.rows()[row].isMessage(),

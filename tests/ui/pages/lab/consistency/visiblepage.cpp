@@ -3,6 +3,7 @@
 #include "pages/lab/labview.h"
 #include "pages/lab/settings/killpointlist.h"
 #include "pages/lab/tracecolumn.h"
+#include "support/finishlayout.h"
 #include "ui/views/trace/tracereader.h"
 #include "views/durability/levelgridview.h"
 #include "views/explanation/headlinebar.h"
@@ -136,7 +137,7 @@ void readOtherTabs(const QWidget &view, VisiblePage &page)
         const int open = tabs->currentIndex();
         const auto show = [tabs](int tab) {
             tabs->setCurrentIndex(tab);
-            QCoreApplication::sendPostedEvents();
+            finishLayout();
         };
         if (open != TraceColumn::Trace) {
             show(TraceColumn::Trace);
