@@ -337,6 +337,7 @@ void LabLayout::updateVisibility()
     m_stage->setVisible(showsRun);
     const bool isCovered = m_toggles.isOpen(PanelToggles::Cover);
     showSteps(showsQuestion && !isCovered);
+    setup->setCovered(isCovered);
     tables->widget()->setVisible(!isCovered);
     if (m_textSlide)
         m_textSlide->setVisible(!showsPair && m_view == View::Text);

@@ -50,7 +50,7 @@ void resetHiddenSettings(Experiment &experiment)
 SetupColumn::SetupColumn(ExperimentModel &settings, KillPointOutcomes &outcomes, const QString &workerProgram)
     : m_settings(settings), m_outcomes(outcomes), m_clientsTitle(new SectionTitle), m_designTitle(new SectionTitle),
       m_levelTitle(new SectionTitle), m_levelNote(new NoteLabel), m_count(new QSpinBox), m_journalRow(new QWidget),
-      m_clientMode(new SegmentedControl("clientMode", 3)),
+      m_faults(new QWidget), m_clientMode(new SegmentedControl("clientMode", 3)),
       m_journal(new SegmentedControl("journalMode", int(kUsualJournals.size()))),
       m_level(new SegmentedControl("synchronous", int(allSynchronous().size()))), m_notice(new SettingsNotice(settings)),
       m_run(new QPushButton), m_levels(new LinkButton("compareLevels")), m_more(new LinkButton("moreSettings")),
@@ -71,12 +71,17 @@ SetupColumn::SetupColumn(ExperimentModel &settings, KillPointOutcomes &outcomes,
     m_run->setFocusPolicy(Qt::TabFocus); // After a click, Space must not repeat it.
     m_run->setAutoDefault(true);         // Enter presses it while it has the focus.
     m_more->setCheckable(true);
+    reservePlace(*m_faults);
     reservePlace(*m_guarantees);
 
     auto *design = new DesignButton(settings);
     auto *clients = new QHBoxLayout;
     clients->addWidget(m_count);
     clients->addWidget(m_clientMode, 1);
+    QVBoxLayout *faults = makeColumnLayout(*m_faults);
+    faults->setSpacing(3);
+    faults->addWidget(new KillPointField(settings, outcomes), 1);
+    faults->addWidget(m_notice);
     auto *journalTitle = new SectionTitle;
     journalTitle->setText(u"journal_mode"_s);
     m_journal->setAccessibleName(journalTitle->text());
@@ -100,8 +105,7 @@ SetupColumn::SetupColumn(ExperimentModel &settings, KillPointOutcomes &outcomes,
     column->addWidget(m_designTitle);
     column->addWidget(design);
     column->addSpacing(kSectionGap);
-    column->addWidget(new KillPointField(settings, outcomes), 1);
-    column->addWidget(m_notice);
+    column->addWidget(m_faults, 1);
     column->addSpacing(kSectionGap);
     column->addWidget(m_journalRow);
     column->addLayout(level);
@@ -188,6 +192,14 @@ void SetupColumn::setPresenting(bool presenting)
     showNotes();
 }
 
+void SetupColumn::setCovered(bool isCovered)
+{
+    if (std::exchange(m_isCovered, isCovered) == isCovered)
+        return;
+    m_faults->setHidden(isCovered);
+    showSettings();
+}
+
 void SetupColumn::setShowsExample(bool shows)
 {
     m_showsExample = shows;
@@ -233,14 +245,15 @@ void SetupColumn::showSettings()
     m_clientMode->setCurrent(int(clientModeOf(experiment)));
     m_level->setCurrent(int(allSynchronous().indexOf(experiment.file.synchronous)));
     m_journal->setCurrent(int(kUsualJournals.indexOf(experiment.file.journal)));
-    m_journalRow->setVisible(hasPowerCut(experiment));
+    m_journalRow->setVisible(hasPowerCut(experiment) && !m_isCovered);
     const QString ofCut = experiment.file.journal == Journal::Wal
                               ? tr("A commit appends pages to a log, the WAL. The level sets its fsyncs.")
                               : tr("A commit first saves the old pages in a journal. The level sets its fsyncs.");
     const QString ofOtherFault = experiment.fault.losesReply
                                      ? tr("The level matters in a power cut, not for a lost reply.")
                                      : tr("The level matters in a power cut. A kill has the same result at every level.");
-    m_levelNote->setText(hasPowerCut(experiment) ? ofCut : ofOtherFault);
+    const QString note = hasPowerCut(experiment) ? ofCut : ofOtherFault;
+    m_levelNote->setText(m_isCovered ? QString() : note);
     m_levelTitle->setToolTip(m_levelNote->text());
 
     Experiment chosen = experiment, usual = experiment;

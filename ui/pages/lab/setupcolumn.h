@@ -33,6 +33,8 @@ public:
     /// In a low window, the note about the level and the gaps between sections leave their room to the kill points.
     void setCompact(bool compact);
     void setPresenting(bool presenting);
+    /// Under the cover, nothing tells which fault is set.
+    void setCovered(bool isCovered);
     /// Whether the settings are those of an unchanged example.
     void setShowsExample(bool shows);
     /// While a question is open, its answers are the next thing to click, so Resume is not the primary button.
@@ -67,13 +69,13 @@ private:
     const KillPointOutcomes &m_outcomes;
     QLabel *m_clientsTitle, *m_designTitle, *m_levelTitle, *m_levelNote;
     QSpinBox *m_count;
-    QWidget *m_journalRow;
+    QWidget *m_journalRow, *m_faults;
     SegmentedControl *m_clientMode, *m_journal, *m_level;
     SettingsNotice *m_notice;
     QPushButton *m_run;
     QToolButton *m_levels, *m_more, *m_reset;
     GuaranteeRow *m_guarantees;
-    bool m_isPresenting = false, m_isCompact = false, m_showsExample = false;
+    bool m_isPresenting = false, m_isCompact = false, m_showsExample = false, m_isCovered = false;
 };
 
 } // namespace retrylab

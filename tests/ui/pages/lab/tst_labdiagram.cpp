@@ -1,4 +1,5 @@
 #include "model/experiment/clientmode.h"
+#include "pages/lab/setupcolumn.h"
 #include "ui/views/timeline/diagramreader.h"
 #include "ui/views/trace/tracereader.h"
 #include "ui/window/windowtest.h"
@@ -203,6 +204,24 @@ private Q_SLOTS:
         QVERIFY(QTest::qWaitForWindowActive(m_window.get()));
         QTest::keyClick(m_window.get(), Qt::Key_H, Qt::ControlModifier);
         QVERIFY(timeline().traceView().isVisible() && visibleText().contains("done twice"));
+    }
+
+    void everyFaultLooksTheSameUnderTheCover()
+    {
+        openWindow({1366, 768});
+        QVERIFY(diagram().choose(DiagramReader::ofKind(DiagramAction::Kind::Cover)));
+        QList<QImage> columns;
+        const Fault kill = m_window->view().experiment().fault;
+        for (const Fault &fault : {kill, Fault::lostReply(), Fault{Fault::Kind::PowerCut, kill.place}}) {
+            Experiment experiment = m_window->view().experiment();
+            experiment.fault = fault;
+            m_window->view().setExperiment(experiment);
+            finishLayout();
+            columns << find<SetupColumn>()->grab().toImage();
+        }
+        QCOMPARE(columns.count(columns.constFirst()), 3);
+        QVERIFY(diagram().choose(DiagramReader::ofKind(DiagramAction::Kind::Cover)));
+        QVERIFY(killPoints().isVisible());
     }
 
     void anOpenQuestionOffersNoFault()
