@@ -13,10 +13,11 @@ namespace retrylab {
 /// Runs a shell command in a private mount namespace in which the folder $D is an empty disk of the given size. $R is retrylab.
 inline Ended onSmallDisk(const QString &folder, const QString &size, const QString &command)
 {
-    const QString script = R"(D=$1; R=$2; mount -t tmpfs -o size="$3" tmpfs "$D" || exit; )" + command;
+    const QTemporaryDir runtime; // In a user namespace, Qt would create root's runtime folder for another owner.
+    const QString script = R"(D=$1; R=$2; export XDG_RUNTIME_DIR="$4"; mount -t tmpfs -o size="$3" tmpfs "$D" || exit; )" + command;
     // Root needs no user namespace, and cannot create one inside a chroot.
     return runProgram("unshare", {geteuid() == 0 ? "-m" : "-rm", "sh", "-c", script, "sh", folder,
-                                  QCoreApplication::applicationDirPath() + "/retrylab", size});
+                                  QCoreApplication::applicationDirPath() + "/retrylab", size, runtime.path()});
 }
 
 /// The environment variables that load a library before the C library.
