@@ -10,6 +10,7 @@
 #include <QKeyEvent>
 #include <QPainter>
 #include <QScopedValueRollback>
+#include <QScrollBar>
 #include <QStyledItemDelegate>
 
 using namespace Qt::StringLiterals;
@@ -206,7 +207,9 @@ int GuaranteeView::naturalWidth(int column) const
 int GuaranteeView::fitCells()
 {
     constexpr int results = std::tuple_size_v<decltype(kFaultClasses)>;
-    const int room = viewport()->width();
+    // The scroll bar always gets its room. If it changed the rows' heights, it could appear and disappear for ever.
+    const bool mayScroll = m_isInteractive && verticalScrollBarPolicy() != Qt::ScrollBarAlwaysOff;
+    const int room = maximumViewportSize().width() - (mayScroll ? verticalScrollBar()->sizeHint().width() : 0);
     m_model.setCompact(m_mayBeCompact && (!m_isInteractive || width() < kLinesForCures * fontMetrics().height()));
     const int titlesPercent = m_model.isCompact() ? 24 : 30;
     const int titles = std::min(naturalWidth(0), room * (m_fillsHeight ? 34 : titlesPercent) / 100);
@@ -225,7 +228,9 @@ int GuaranteeView::fitCells()
     for (int row = 0; row < m_model.rowCount(); ++row) {
         int height = 0;
         for (int column = 0; column <= results; ++column) {
-            option.rect = {0, 0, columnWidth(column) - 1, 1};
+            const bool isStretched = column == results;
+            const int cellWidth = isStretched ? room - horizontalHeader()->sectionPosition(column) : columnWidth(column);
+            option.rect = {0, 0, cellWidth - 1, 1};
             height = std::max(height, itemDelegate()->sizeHint(option, m_model.index(row, column)).height());
         }
         setRowHeight(row, height + (m_fillsHeight ? 0 : fontMetrics().height() / 4));

@@ -6,8 +6,10 @@
 #include <QAbstractItemModelTester>
 #include <QCheckBox>
 #include <QFileDialog>
+#include <QHeaderView>
 #include <QLineEdit>
 #include <QPushButton>
+#include <QScrollBar>
 #include <QSpinBox>
 #include <QTimer>
 #include <QToolButton>
@@ -63,6 +65,25 @@ private Q_SLOTS:
     void initTestCase() { nameTheTest(); }
     void init() { prepare(); }
     void cleanup() { tidyUp(); }
+
+    /// Otherwise the scroll bar can appear and disappear for ever.
+    void theHeightsOfTheRowsDoNotDependOnTheScrollBar()
+    {
+        GuaranteeView view;
+        view.allowCompact();
+        view.setTable(GuaranteeTable::withBothReceivers(chapterDesigns(), {}));
+        view.show();
+        for (int width = 400; width < 1200; width += 13) {
+            QList<int> heights;
+            for (const int height : {2000, 150}) {
+                view.resize(width, height);
+                finishLayout();
+                QTRY_COMPARE(view.verticalScrollBar()->isVisible(), height == 150);
+                heights << view.verticalHeader()->length();
+            }
+            QVERIFY2(heights[0] == heights[1], qPrintable(QString::number(width)));
+        }
+    }
 
     void aDesignIsSearchedWhileItIsEdited()
     {
