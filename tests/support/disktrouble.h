@@ -14,7 +14,8 @@ namespace retrylab {
 inline Ended onSmallDisk(const QString &folder, const QString &size, const QString &command)
 {
     const QTemporaryDir runtime; // In a user namespace, Qt would create root's runtime folder for another owner.
-    const QString script = R"(D=$1; R=$2; export XDG_RUNTIME_DIR="$4"; mount -t tmpfs -o size="$3" tmpfs "$D" || exit; )" + command;
+    const QString script = R"(D=$1; R=$2; export XDG_RUNTIME_DIR="$4"; mount -t tmpfs -o size="$3" tmpfs "$D" || exit; )" +
+                           command;
     // Root needs no user namespace, and cannot create one inside a chroot.
     return runProgram("unshare", {geteuid() == 0 ? "-m" : "-rm", "sh", "-c", script, "sh", folder,
                                   QCoreApplication::applicationDirPath() + "/retrylab", size, runtime.path()});
