@@ -158,6 +158,7 @@ std::pair<QString, QString> wordsOf(const CrashQuestion &question)
             case CrashQuestion::Topic::Outcome: // A power cut with a chosen outcome could have ended worse.
                 return question.mayCorrupt && !question.powerCut ? HeadlineText::tr("What happens to the requests in this run?")
                                                                  : HeadlineText::tr("What is the worst outcome for a request?");
+            case CrashQuestion::Topic::Retry: return HeadlineText::tr("Should the client retry?");
             case CrashQuestion::Topic::Count: break;
             }
             return question.of == Counted::Mails     ? HeadlineText::tr("How many emails will be delivered?")

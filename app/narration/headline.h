@@ -16,6 +16,7 @@ struct CrashQuestion
         RowsAfterCrash, ///< The jobs and records that the crash leaves.
         LastReply,
         Outcome, ///< The worst verdict among the requests.
+        Retry,   ///< A vote on whether a client without a reply should retry. No choice is right or wrong.
     };
 
     Counted of = Counted::Jobs;
@@ -32,6 +33,8 @@ struct CrashQuestion
     bool mayCorrupt = false; ///< A corrupt database is among the choices.
     QString wording = {};    ///< A lecturer's text, which replaces the standard one.
     bool lostReply = false;  ///< Nothing crashed: the network dropped the reply.
+
+    bool hasAnswer() const { return topic != Topic::Retry; }
     bool operator==(const CrashQuestion &) const = default;
 };
 

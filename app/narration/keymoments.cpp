@@ -29,8 +29,8 @@ bool isKeyEvent(const Event &event, const Experiment &experiment, bool hasCrashe
     }
     case EventKind::FilesSeen: return experiment.fault.cutsPower(); // Before the restart.
     case EventKind::StepBlocked: return !hasManyRequests(experiment);
+    case EventKind::Replied: return event.lost || !experiment.sharedRequest; // In a race, the commits decide.
     case EventKind::FileRead:
-    case EventKind::Replied:
     case EventKind::RequestLost:
     case EventKind::RecordsDeleted:
     case EventKind::RecordsPurged:

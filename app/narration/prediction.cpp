@@ -51,6 +51,7 @@ QStringList choicesOf(const CrashQuestion &question)
     case Topic::Outcome:
         return QStringList{verdictWord(Verdict::Once), verdictWord(Verdict::Duplicate), verdictWord(Verdict::Lost), other} +
                corrupt;
+    case Topic::Retry: return {PredictionText::tr("Retry"), PredictionText::tr("Do not retry")};
     case Topic::Count: break;
     }
     return QStringList{u"0"_s, u"1"_s, PredictionText::tr("2 or more")} + corrupt;
@@ -64,6 +65,8 @@ QChar choiceKey(const CrashQuestion &question, int place)
 
 QString answerLabel(const CrashQuestion &question)
 {
+    if (!question.hasAnswer())
+        return PredictionText::tr("Your vote:");
     if (question.topic == Topic::RowsAfterCrash)
         return PredictionText::tr("(jobs, records) right after the crash:");
     const bool isChosenOutcome = question.topic == Topic::Outcome && question.mayCorrupt && !question.powerCut;
@@ -93,6 +96,7 @@ QString resultText(const CrashQuestion &question, const Moment &now)
         if (isOnceWithCaveat(now))
             return verdictWord(judgementOf(now));
         return verdictWord(tookEffectOnce(now.verdict()) ? Verdict::Once : now.verdict());
+    case Topic::Retry: return {};
     case Topic::Count: break;
     }
     return QString::number(answerTo(question, now));
@@ -100,6 +104,8 @@ QString resultText(const CrashQuestion &question, const Moment &now)
 
 int correctChoice(const CrashQuestion &question, const Moment &now)
 {
+    if (!question.hasAnswer())
+        return -1;
     if (question.topic == Topic::Count && !(question.mayCorrupt && isAnsweredByCorruption(question, now)))
         return int(std::min<qint64>(answerTo(question, now), 2));
     const QStringList choices = choicesOf(question);
@@ -114,6 +120,8 @@ QString Prediction::beside(const Moment &now) const
     if (!said)
         return {};
     const QString choice = choicesOf(question).value(*said);
+    if (!question.hasAnswer())
+        return answerLabel(question) + u' ' + choice + u' ';
     const bool isCorrupt = isAnsweredByCorruption(question, now);
     const bool isCorrect = *said == correctChoice(question, now) && (!isCorrupt || question.mayCorrupt);
     if (isCorrupt && !isCorrect)
@@ -129,7 +137,7 @@ QString Prediction::beside(const Moment &now) const
 
 QString Prediction::feedback(const Moment &now) const
 {
-    if (isMade())
+    if (isMade() || !question.hasAnswer())
         return QString(beside(now) + votes(now)).trimmed();
     return answerLabel(question) + u' ' + choicesOf(question).value(correctChoice(question, now)).replace(u' ', u'\u00a0');
 }

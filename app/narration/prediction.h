@@ -8,13 +8,13 @@ namespace retrylab {
 
 inline constexpr int maxChoices = 5;
 
-/// The labels of the choices, in the current language. Exactly one is correct, however the run ends.
+/// The labels of the choices, in the current language. If the question has an answer, exactly one is correct.
 QStringList choicesOf(const CrashQuestion &question);
 /// The key that chooses an option. A count is answered by its digit, and other options are numbered from 1.
 QChar choiceKey(const CrashQuestion &question, int place);
 /// Names what was asked for, before its answer: "Last reply:".
 QString answerLabel(const CrashQuestion &question);
-/// The index of the choice that is correct in this state.
+/// The index of the choice that is correct in this state, or -1 for a vote.
 int correctChoice(const CrashQuestion &question, const Moment &now);
 /// The exact answer, such as "3" where the choice is "2 or more".
 QString resultText(const CrashQuestion &question, const Moment &now);

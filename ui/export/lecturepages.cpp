@@ -114,11 +114,11 @@ Document paginate(const PageColumn &heading, const QList<SavedRun> &runs,
     pages.last().addSpace(14);
     for (qsizetype i = 0; i < runs.size(); ++i) {
         document.userTexts += userTextsOfRun(runs[i], i + 1);
-        if (runs[i].isText())
+        if (runs[i].isText() || slideOptions(runs[i]).isCovered()) // A vote has no answer to work out.
             continue;
         const Slide slide = printedSlideOf(runs[i]);
         PageColumn item = empty;
-        item.addText(u"%1. %2"_s.arg(i + 1).arg(markedTitle(slide.title, slide.options)), {15, 2, QFont::Bold});
+        item.addText(u"%1. %2"_s.arg(i + 1).arg(slide.title), {15, 2, QFont::Bold});
         fill(item, slide, runs[i]);
         const qreal room = kPaperSize.height() - 2 * kPaperMargin;
         for (const PageColumn &part : item.split(room)) {
@@ -142,7 +142,7 @@ PageColumn textPage(const PageColumn &empty, const Slide &slide, const QString &
         page.addText(slide.title, {64, 2, QFont::Bold, Qt::AlignHCenter});
     } else {
         page.addText(number, {18, 1});
-        page.addText(markedTitle(slide.title, slide.options), {44, 1, QFont::Bold});
+        page.addText(slide.title, {44, 1, QFont::Bold});
         page.addSpace(16);
     }
     page.addBody(slide.caption, 34, kSlideBottom - kSlideTop - page.height(), isOpening ? Qt::AlignHCenter : Qt::AlignLeft);
@@ -163,7 +163,7 @@ PageColumn picturePage(Scheme scheme, const Slide &slide, const SavedRun &run, c
 {
     PageColumn page(scheme, kSlideWidth);
     page.addText(number, {18, 1});
-    page.addText(markedTitle(slide.title, slide.options), {44, 1, QFont::Bold});
+    page.addText(slide.title, {44, 1, QFont::Bold});
     page.addText(slide.caption, {22, run.commit ? 2 : 1});
     page.addFigure(textSlideFigure(run, scheme, {kSlideWidth, kSlideBottom - 12 - page.height()}));
     return page;
@@ -173,7 +173,7 @@ QList<PageColumn> questionPages(Scheme scheme, const Slide &slide, const SavedRu
 {
     PageColumn page(scheme, kSlideWidth), poll = page;
     page.addText(number, {18, 1});
-    page.addText(markedTitle(slide.title, slide.options), {44, 1, QFont::Bold});
+    page.addText(slide.title, {44, 1, QFont::Bold});
     page.addText(slide.caption, {26, 3});
     if (!slide.captionHasSettings)
         page.addText(settingsText(run), {24, 4});

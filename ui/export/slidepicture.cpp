@@ -1,5 +1,6 @@
 #include "export/slidepicture.h"
 
+#include "export/blocks/diagramblock.h"
 #include "export/blocks/durabilityblocks.h"
 #include "export/blocks/runtableblock.h"
 #include "export/blocks/timelineblock.h"
@@ -34,6 +35,13 @@ SlidePicture SlidePicture::ofQuestion(const SavedRun &run, Scheme scheme, QSizeF
     Slide slide = slideOf(run);
     if (slide.askedAt <= 1) {
         picture.addSteps(run.recording);
+        return picture;
+    }
+    if (slide.options.isCovered()) {
+        FigureContent content;
+        content.position = slide.askedAt;
+        content.isCovered = true;
+        picture.addBlock(DiagramBlock::of(picture.m_look, masked(run.recording), content), Qt::TopEdge, 1, kLargestSlideScale);
         return picture;
     }
     SavedRun soFar{masked(run.recording)}; // The lanes of later events would hint at the answer.

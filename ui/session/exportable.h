@@ -47,6 +47,7 @@ struct FigureContent
     std::optional<Recording> run;     ///< For the steps, timeline, tables and explanation.
     qsizetype position = kNoPosition; ///< The moment that they show. kNoPosition is the end, unmarked.
     int request = -1;                 ///< See SlideOptions::request.
+    bool isCovered = false;           ///< The diagram shows only what the clients know.
     QString fileName;
     std::optional<bool> showsHistogram; ///< See TrafficOptions.
     std::optional<bool> showsLayers;    ///< Whether the storage layers are drawn by default. Unset: for a power cut.

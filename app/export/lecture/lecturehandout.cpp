@@ -86,7 +86,9 @@ QString handoutTables(const SavedRun &run, const SlideOptions &options, const Sl
 
 QString handoutRun(const SavedRun &run, qsizetype index, const Slide &slide, const std::function<QString(NotesFigure)> &image)
 {
-    QString markdown = inWordStyle(u"Settings"_s, paragraphsOf(stepSettings(run).join(u" · "_s))) + image(NotesFigure::Steps);
+    QString markdown;
+    if (!slide.options.isCovered())
+        markdown = inWordStyle(u"Settings"_s, paragraphsOf(stepSettings(run).join(u" · "_s))) + image(NotesFigure::Steps);
     if (slide.prediction)
         markdown += questionOf(*slide.prediction) + inWordStyle(u"Choices"_s, choiceLinesOf(*slide.prediction, false));
     const SlideAnswer answer = slideAnswerOf(run);
@@ -120,7 +122,7 @@ QString lectureHandout(const QList<SavedRun> &runs, const NotesFigureSource &fig
                 pages += u"![%1](%2)&#8203;\n\n"_s.arg(plainLine(alternativeTextOf(runs[i], which)), file);
             return pages;
         };
-        markdown += stepHeading(i, markedTitle(slide.title, slide.options)) + paragraphsOf(slide.caption);
+        markdown += stepHeading(i, slide.title) + paragraphsOf(slide.caption);
         if (const auto picture = pictureOfTextSlide(runs[i]))
             markdown += image(*picture);
         else if (!runs[i].isText())

@@ -101,7 +101,7 @@ QString slidesWithColumns(qsizetype index, const SavedRun &run, const Slide &sli
 {
     const QString poll = slide.prediction ? questionOf(*slide.prediction) + choiceLinesOf(*slide.prediction, true) : QString();
     const SlideAnswer answer = slideAnswerOf(run);
-    QString markdown = stepHeading(index, markedTitle(slide.title, slide.options));
+    QString markdown = stepHeading(index, slide.title);
     const QStringList question = picture(NotesFigure::Question), evidence = picture(NotesFigure::Answer);
     markdown += textBesidePicture(paragraphsOf(slide.caption) + poll, question.constFirst()) +
                 continuedSlides(index, slide.title, question);
@@ -117,7 +117,7 @@ QString wideSlides(qsizetype index, const SavedRun &run, const Slide &slide, con
     const auto fitsWith = [](const QString &text, const QString &markdown) {
         return kDeckCaptionBox.holds(withoutMarkup(markdown) + text);
     };
-    const QString title = markedTitle(slide.title, slide.options);
+    const QString &title = slide.title;
     const QString poll = slide.prediction ? questionOf(*slide.prediction) + choiceLinesOf(*slide.prediction, false) : QString();
     QString markdown = fitsWith(slide.caption, poll) ? stepHeading(index, title) + paragraphsOf(slide.caption)
                        : slide.caption.isEmpty()
@@ -147,7 +147,7 @@ QString slidesOf(const QList<SavedRun> &runs, const NotesFigureSource &figureFil
     QString markdown = titleBlock(runs);
     for (qsizetype i = hasTitleSlide(runs) ? 1 : 0; i < runs.size(); ++i) {
         const Slide slide = slideOf(runs[i]);
-        const QString title = markedTitle(slide.title, slide.options);
+        const QString &title = slide.title;
         const StepPicture picture = [&](NotesFigure which) { // The title becomes PowerPoint's alternative text.
             QStringList pages;
             for (const QString &file : figureFile(i, which))

@@ -87,6 +87,8 @@ QString alternativeTextOf(const SavedRun &run, NotesFigure which)
         return guaranteesDescription(*run.guarantees);
     if (which == NotesFigure::Steps)
         return stepsDescription(experiment);
+    if (which == NotesFigure::Question && slideOptions(run).isCovered())
+        return NotesFigureText::tr("The client has no reply. The server is covered.");
     if (which == NotesFigure::Question)
         return stepsDescription(experiment) + u' ' + stepSettings(run).join(u"; "_s);
     if (run.comparedRun && which != NotesFigure::Storage)

@@ -55,6 +55,8 @@ const QList<Scenario> &scenariosAndTextSlides()
 Scenario::Scenario(const QJsonObject &json) : m_json(json), m_experiment(experimentFromSaved(json[u"settings"].toObject(), {}))
 {
     m_experiment = killedAt(m_experiment, json[u"kill"].toString()).value_or(m_experiment);
+    m_experiment.schedule = scheduleFromText(json[u"schedule"].toString()).value_or(Schedule());
+    m_experiment.messages = takesMessages(m_experiment.schedule);
     for (const auto &name : json[u"script"].toArray()) {
         if (const auto followUp = enumNames<FollowUp>.from(name.toString()))
             m_experiment.script.followUps << *followUp;
@@ -117,7 +119,7 @@ const QList<Scenario> &scenarios()
 {
     static const QList<Scenario> runnable = [] {
         QList<Scenario> all = scenariosAndTextSlides();
-        all.removeIf([](const Scenario &scenario) { return scenario.isText(); });
+        all.removeIf([](const Scenario &scenario) { return scenario.isText() || scenario.options().isCovered(); });
         return all;
     }();
     return runnable;

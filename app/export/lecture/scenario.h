@@ -47,7 +47,7 @@ private:
     Experiment m_experiment;
 };
 
-/// Without the text slides. Those of the chapter come first, in the order of the lecture.
+/// The examples: without the text slides and those that cover the server. Those of the chapter come first.
 const QList<Scenario> &scenarios();
 /// The steps of the supplied lecture.
 QList<Scenario> chapterScenarios();

@@ -7,6 +7,7 @@
 #include "export/lecture/slideanswer.h"
 #include "model/history/runfacts.h"
 #include "model/history/timeline.h"
+#include "narration/headlineparts.h"
 #include "narration/keymoments.h"
 #include "narration/powercuttext.h"
 #include "narration/prediction.h"
@@ -45,14 +46,39 @@ bool showsAnswer(const CrashQuestion &question, const Moment &now, const Moment 
                resultText(question, now) == resultText(question, end);
     }
     case CrashQuestion::Topic::Outcome: return now.verdict() == Verdict::Duplicate && end.verdict() == Verdict::Duplicate;
+    case CrashQuestion::Topic::Retry: return false;
     case CrashQuestion::Topic::Count: break;
     }
     return answerTo(question, now) >= 2 && (!question.powerCut || now.cut());
 }
 
+/// The position at which a client first waits to retry after a timeout, or 0.
+qsizetype positionOfTimeout(const Recording &run)
+{
+    const auto timeout = std::ranges::find(run.events, EventKind::ClientTimedOut, &Event::kind);
+    const auto backoff = std::ranges::find(timeout, run.events.end(), EventKind::ClientBacksOff, &Event::kind);
+    return backoff == run.events.end() ? 0 : backoff - run.events.begin() + 1;
+}
+
+/// Empty if the reply is only late.
+QString causeOfTimeout(const Recording &run)
+{
+    for (const Event &event : run.events.first(positionOfTimeout(run))) {
+        if (event.kind == EventKind::RequestLost)
+            return HeadlineText::tr("The network lost the request.");
+        if (event.kind == EventKind::Killed)
+            return HeadlineText::tr("The server crashed.");
+        if (event.kind == EventKind::Replied && event.lost)
+            return HeadlineText::tr("The network lost the reply.");
+    }
+    return {};
+}
+
 /// The key moment that the options choose, or the last one before it that does not show the answer.
 qsizetype positionOfQuestion(const Recording &run, const SlideOptions &options, const CrashQuestion &question)
 {
+    if (options.isCovered())
+        return positionOfTimeout(run);
     const auto crash = std::ranges::find(run.events, EventKind::Killed, &Event::kind);
     if (options.askedAt == SlideOptions::AskedAt::Start || crash == run.events.end())
         return 1;
@@ -108,8 +134,14 @@ bool canAsk(Question question, const Experiment &experiment)
     case Question::Charges: return !experiment.isTraffic() && experiment.design.charges();
     case Question::RowsAfterCrash: return experiment.plannedRequests() == 1 && !experiment.isTraffic() && experiment.fault.place;
     case Question::LastReply: return experiment.clients == 1 && !experiment.isTraffic() && !experiment.design.isQueue();
+    case Question::Retry: return experiment.plannedRequests() == 1 && !experiment.isTraffic() && !experiment.design.isQueue();
     }
     return false;
+}
+
+bool canAsk(Question question, const Recording &run)
+{
+    return canAsk(question, run.experiment) && (question != Question::Retry || positionOfTimeout(run) > 0);
 }
 
 std::optional<CrashQuestion> questionAbout(const Experiment &experiment, Question question)
@@ -118,6 +150,8 @@ std::optional<CrashQuestion> questionAbout(const Experiment &experiment, Questio
         return std::nullopt;
     if (!canAsk(question, experiment))
         question = usualQuestion(experiment);
+    if (question == Question::Retry) // It must not hint at a power cut.
+        return CrashQuestion{.request = experiment.requestOf(0), .isBeforeRun = true, .topic = CrashQuestion::Topic::Retry};
     using Topic = CrashQuestion::Topic;
     const Topic topic = question == Question::RowsAfterCrash ? Topic::RowsAfterCrash
                         : question == Question::LastReply    ? Topic::LastReply
@@ -149,11 +183,11 @@ bool canRunLive(const Recording &run)
 
 SlideOptions slideOptions(const SavedRun &run)
 {
-    if (run.options)
-        return *run.options;
-    const Scenario *scenario = scenarioOf(run);
-    SlideOptions options = scenario ? scenario->options() : SlideOptions();
-    if (!scenario && !run.isText()) {
+    const Scenario *scenario = run.options ? nullptr : scenarioOf(run);
+    SlideOptions options = scenario ? scenario->options() : run.options.value_or(SlideOptions());
+    if (options.isCovered() && (run.comparedRun || !canAsk(Question::Retry, run.recording)))
+        options.question = usualQuestion(run.recording.experiment);
+    if (!run.options && !scenario && !run.isText()) {
         const Experiment &experiment = run.recording.experiment;
         // Nobody can predict which outcome of a power cut the teacher chose.
         options.question = experiment.clients > 0 && experiment.cutOutcome == 0 ? usualQuestion(experiment) : Question::None;
@@ -180,7 +214,7 @@ QString slideTitle(const SavedRun &run)
         return SlideText::tr("Untitled slide");
     if (run.comparedRun) // The name of one run would stand above the result of the other.
         return SlideText::tr("Two runs side by side");
-    return nameWithDurability(run.recording);
+    return slideOptions(run).isCovered() ? HeadlineText::tr("What does the client know?") : nameWithDurability(run.recording);
 }
 
 Slide slideOf(const SavedRun &run)
@@ -196,6 +230,10 @@ Slide slideOf(const SavedRun &run)
     slide.interventions = interventionsIn(run.recording);
     slide.captionHasSettings = scenario && scenario->isInChapter() && slide.caption == scenario->caption() &&
                                slide.interventions.isEmpty() && !run.comparedRun;
+    if (slide.options.isCovered()) {
+        slide.captionHasSettings = true; // A list would give the fault away.
+        slide.uncoveredTitle = causeOfTimeout(run.recording);
+    }
     const Moment end = endOf(run.recording);
     slide.answerTitle = run.answerTitle.simplified();
     if (scenario && scenario->holdsFor(end)) {
@@ -208,9 +246,11 @@ Slide slideOf(const SavedRun &run)
         slide.conditions = cutConditionsSentence(end);
     if (auto question = end.hasEnded() ? questionAbout(run.recording.experiment, slide.options.question) : std::nullopt) {
         question->wording = run.question.simplified();
-        // Only the first outcome of a power cut is the worst.
-        question->powerCut = question->powerCut || (end.hasLostPower() && run.recording.experiment.cutOutcome == 0);
-        question->mayCorrupt = question->mayCorrupt || end.hasLostPower() || end.verdict() == Verdict::Corrupt;
+        if (question->hasAnswer()) {
+            // Only the first outcome of a power cut is the worst.
+            question->powerCut = question->powerCut || (end.hasLostPower() && run.recording.experiment.cutOutcome == 0);
+            question->mayCorrupt = question->mayCorrupt || end.hasLostPower() || end.verdict() == Verdict::Corrupt;
+        }
         slide.prediction = question;
         slide.askedAt = positionOfQuestion(run.recording, slide.options, *question);
     }
@@ -288,7 +328,7 @@ SavedRun withRunOf(SavedRun slide, const SavedRun &run)
     if (panelsOf(std::as_const(options)) == panelsOf(usual) || fresh.request >= 0)
         panelsOf(options) = panelsOf(fresh);
     const bool hasOwnQuestion = options.question != usual.question || !slide.question.isEmpty();
-    if (!hasOwnQuestion || !canAsk(options.question, run.recording.experiment)) {
+    if (!hasOwnQuestion || !canAsk(options.question, run.recording)) {
         options.question = fresh.question;
         slide.question.clear();
     }

@@ -19,10 +19,11 @@ struct Slide
     QString conclusion; ///< Shown only at the end. May be empty.
     SlideOptions options = {};
     std::optional<CrashQuestion> prediction = {};
-    qsizetype askedAt = 1;           ///< The number of events before the question. It is 1 or a key moment.
+    qsizetype askedAt = 1;           ///< The number of events before the question. It is 1 or a stop of the slide.
     QStringList interventions = {};  ///< Shown with the settings.
     QString answerTitle = {};        ///< The lesson, which replaces the title at the end. May be empty.
     QString conditions = {};         ///< Of the power cut that the conclusion is about. Empty if there is none.
+    QString uncoveredTitle = {};     ///< What the cover hid. It replaces the title between the vote and the end. May be empty.
     bool captionHasSettings = false; ///< With the steps, the caption states all that decides the result, so no list repeats it.
 
     /// The conclusion as a class is shown it.
@@ -46,7 +47,7 @@ QStringList stepSettings(const SavedRun &run);
 SavedRun firstRunOf(const SavedRun &comparison);
 /// The title above run B of a comparison, while it is shown alone.
 QString secondRunTitle(const SavedRun &comparison);
-/// The title with a note if the step is optional.
+/// The title with a note if the step is optional, for the lecturer's lists.
 QString markedTitle(const QString &title, const SlideOptions &options);
 /// Whether it is only a recording, without the texts or options of a slide.
 bool isPlainRun(const SavedRun &run);
@@ -62,6 +63,8 @@ const Scenario *scenarioOf(const SavedRun &run);
 
 /// Whether such a question makes sense for the experiment.
 bool canAsk(SlideOptions::Question question, const Experiment &experiment);
+/// The same for a finished run. A vote on a retry needs a client that has timed out.
+bool canAsk(SlideOptions::Question question, const Recording &run);
 SlideOptions::Question usualQuestion(const Experiment &experiment);
 /// If the question does not make sense, the usual one for the experiment is returned. Nothing for Question::None.
 std::optional<CrashQuestion> questionAbout(const Experiment &experiment, SlideOptions::Question question);

@@ -58,6 +58,7 @@ QString answerSentence(const CrashQuestion &question, const Moment &end, const H
                : result == verdictWord(Verdict::Duplicate) ? SlideAnswerText::tr("At least one request was duplicated.")
                : result == verdictWord(Verdict::Lost)      ? SlideAnswerText::tr("At least one request was lost.")
                                                            : headline.text;
+    case CrashQuestion::Topic::Retry: return headline.text;
     case CrashQuestion::Topic::Count: break;
     }
     const QString count = countedEffects(question.of, answerTo(question, end));
@@ -112,7 +113,7 @@ SlideAnswer slideAnswerOf(const SavedRun &run)
         if (run.comparedRun && !slide.answerTitle.isEmpty()) // A generated title already names the run.
             answer.explanation = SlideAnswerText::tr("Run B: %1").arg(answer.explanation);
     }
-    if (slide.prediction) {
+    if (slide.prediction && slide.prediction->hasAnswer()) {
         const QStringList options = choicesOf(*slide.prediction);
         const QString result = resultText(*slide.prediction, end);
         answer.question = wordsOf(*slide.prediction).first;

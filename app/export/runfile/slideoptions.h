@@ -7,7 +7,7 @@ namespace retrylab {
 /// How a lecture presents a run.
 struct SlideOptions
 {
-    enum class Question { None, Jobs, Emails, Charges, RowsAfterCrash, LastReply, Outcome };
+    enum class Question { None, Jobs, Emails, Charges, RowsAfterCrash, LastReply, Outcome, Retry };
     enum class AskedAt { Start, BeforeCrash, AfterCrash };
 
     Question question = Question::None;
@@ -20,6 +20,10 @@ struct SlideOptions
     /// The selected request of a run with many, or -1. Requests are counted from 0, in the order in which clients first sent
     /// them.
     int request = -1;
+
+    /// Whether the class sees only what the client sees until it has voted, at the client's first timeout. Until then, nothing
+    /// may show the fault: not the settings, the steps, the trace or the tables.
+    bool isCovered() const { return question == Question::Retry; }
     bool operator==(const SlideOptions &) const = default;
 };
 
@@ -32,6 +36,7 @@ inline constexpr auto enumNames<SlideOptions::Question> = nameTable<SlideOptions
     {SlideOptions::Question::RowsAfterCrash, u"rows-after-crash"},
     {SlideOptions::Question::LastReply, u"last-reply"},
     {SlideOptions::Question::Outcome, u"outcome"},
+    {SlideOptions::Question::Retry, u"retry"},
 });
 template<>
 inline constexpr auto enumNames<SlideOptions::AskedAt> = nameTable<SlideOptions::AskedAt>({

@@ -31,7 +31,7 @@ std::unique_ptr<DiagramBlock> DiagramBlock::of(const FigureLook &look, const Rec
     TimelineModel model(&timeline);
     model.update();
     const RunPicture picture{.model = &model, .selectedRequest = content.request, .traceOptions = {.fileName = content.fileName}};
-    return std::make_unique<DiagramBlock>(look, picture.diagram());
+    return std::make_unique<DiagramBlock>(look, content.isCovered ? picture.diagram().covered() : picture.diagram());
 }
 
 qreal DiagramBlock::wantedWidth() const

@@ -75,7 +75,7 @@ QList<QAction *> PanelToggles::lectureActions() const
 
 void PanelToggles::closeLecturePanels()
 {
-    for (const Panel panel : {WhatIf, Cover, Code, Explanation, Guarantees}) {
+    for (const Panel panel : {WhatIf, Code, Explanation, Guarantees}) {
         if (m_isPresenting)
             setOpen(panel, false);
     }

@@ -51,8 +51,20 @@ void Presenter::noteScenarioReady(bool isAsking)
         playToNext();
 }
 
+QList<qsizetype> Presenter::driverStops() const
+{
+    return m_playback.driver() ? m_playback.driver()->ownStops() : QList<qsizetype>();
+}
+
+bool Presenter::liftCover() const
+{
+    return m_playback.driver() && m_playback.driver()->liftCover();
+}
+
 QList<qsizetype> Presenter::keyMoments() const
 {
+    if (const QList<qsizetype> stops = driverStops(); !stops.isEmpty())
+        return stops;
     const Recording run = m_playback.recording({});
     return keyMomentsOf(run.experiment, run.events);
 }
@@ -126,14 +138,15 @@ bool Presenter::stepBack()
 
 void Presenter::revealNext()
 {
-    if (!m_playback.hasUnrevealed())
+    if (!m_playback.hasUnrevealed() || liftCover())
         return;
     const QList<qsizetype> moments = keyMoments();
     const qsizetype shown = m_playback.timeline().events().size();
     const auto following = std::ranges::upper_bound(moments, shown);
     m_frameTarget = following == moments.end() ? m_playback.recording({}).events.size() : *following;
-    // Traffic has few key moments, so it plays between them. A second press skips that.
-    const bool plays = m_isAnimated && m_playback.timeline().experiment().isTraffic() && !m_frames.isActive();
+    // Traffic and covered steps have few stops, so they play between them. A second press skips that.
+    const bool hasFewStops = m_playback.timeline().experiment().isTraffic() || !driverStops().isEmpty();
+    const bool plays = m_isAnimated && hasFewStops && !m_frames.isActive();
     m_frameEvents = plays ? 1 + (m_frameTarget - shown) / kMaxFrames : m_frameTarget - shown;
     m_frames.start();
     revealFrame();
@@ -174,6 +187,8 @@ void Presenter::finishWhatIf()
 
 void Presenter::playToNext()
 {
+    if (liftCover())
+        return;
     const bool isFirstPress = m_session.state() == LabSession::State::Paused; // A second press hurries the run.
     const int pace = paceFor(m_isAnimated && isFirstPress);
     const Experiment &experiment = m_playback.live().experiment();
@@ -182,6 +197,11 @@ void Presenter::playToNext()
     if (isInWhatIf())
         return m_session.playUntil(pace, {});
     const qsizetype seen = m_playback.live().events().size();
+    if (const QList<qsizetype> stops = driverStops(); !stops.isEmpty()) {
+        return m_session.playUntil(pace, [seen, stops](const Timeline &timeline) {
+            return std::ranges::any_of(stops, [&](qsizetype stop) { return seen < stop && stop <= timeline.events().size(); });
+        });
+    }
     m_session.playUntil(pace, [seen, finder = KeyMomentFinder()](const Timeline &timeline) mutable {
         const QList<qsizetype> &moments = finder.update(timeline.experiment(), timeline.events());
         return !moments.isEmpty() && moments.constLast() > seen;

@@ -43,6 +43,8 @@ Q_SIGNALS:
     void whatIfWanted();
 
 private:
+    QList<qsizetype> driverStops() const;
+    bool liftCover() const;
     QList<qsizetype> keyMoments() const;
     void revealNext();
     void revealFrame();

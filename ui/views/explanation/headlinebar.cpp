@@ -377,7 +377,7 @@ void HeadlineBar::speakText()
                                 m_headline.kind == Headline::Kind::KillPointResults;
     QStringList parts{text, detail, m_feedback->text()};
     const QStringList choices = m_question ? choicesOf(*m_question) : QStringList();
-    const bool listsChoices = choices.size() > 3;
+    const bool listsChoices = choices.size() != 3;
     if (m_question && !listsChoices)
         parts << tr("Press 0, 1 or 2 to answer.");
     for (int place = 0; listsChoices && place < choices.size(); ++place)

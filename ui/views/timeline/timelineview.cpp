@@ -337,6 +337,11 @@ bool TimelineView::showsDiagram() const
         return false;
     if (showsOnlyDiagram() || m_picture.isBeforeFirstRun())
         return true;
+    return hasRoomForDiagram();
+}
+
+bool TimelineView::hasRoomForDiagram() const
+{
     const qreal em = fontMetrics().height();
     const bool isOfOtherProgram = m_model.experiment().clients == 0;
     const bool isIllegible = m_picture.hidesLaterRows && width() < kLeastPresentedWidth * em; // As beside the storage layers.
@@ -345,8 +350,9 @@ bool TimelineView::showsDiagram() const
 
 void TimelineView::refreshDiagram() const
 {
-    m_diagram->setVisible(showsDiagram());
-    if (m_diagram->isHidden())
+    const bool isOnlyForKeys = !m_showsControls && isFolded(); // An audience cannot read the folded line, but F7 uses it.
+    m_diagram->setVisible(showsDiagram() && !isOnlyForKeys);
+    if (!showsDiagram())
         return;
     const SystemDiagram diagram = m_picture.diagram();
     const bool hasRun = !m_picture.isBeforeFirstRun();
@@ -361,11 +367,14 @@ void TimelineView::refreshDiagram() const
     m_diagram->setWantedHeight(m_diagram->isFolded() ? m_diagram->foldedHeight() : largeHeightOf(diagram));
 }
 
-/// An audience sees nothing below the diagram before the first request.
+/// An audience sees a small run on the diagram, and its trace only at the end.
 bool TimelineView::showsOnlyDiagram() const
 {
-    const bool awaitsRequest = m_hasDiagram && !m_given && m_picture.hidesLaterRows && position() <= 1;
-    return m_isCovered || awaitsRequest;
+    if (m_isCovered)
+        return true;
+    if (!m_hasDiagram || m_given || !m_picture.hidesLaterRows)
+        return false;
+    return position() <= 1 || (hasRoomForDiagram() && !isFolded() && !m_picture.hasOverview());
 }
 
 int TimelineView::largeHeightOf(const SystemDiagram &diagram) const

@@ -106,6 +106,7 @@ private:
     bool isFolded() const;
     bool showsEnd() const;
     bool showsDiagram() const;
+    bool hasRoomForDiagram() const;
     bool showsOnlyDiagram() const;
     int largeHeightOf(const SystemDiagram &diagram) const;
     void act(const DiagramAction &action);

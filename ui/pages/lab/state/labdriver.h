@@ -20,6 +20,10 @@ public:
     virtual bool stepRow(int by) = 0;
     /// The recording of the step, which is empty if that has no run. Null during a what-if, which plays to its end.
     virtual const Recording *plannedRun() const = 0;
+    /// The positions at which the step stops instead of its key moments. Usually empty.
+    virtual QList<qsizetype> ownStops() = 0;
+    /// Lifts the step's cover if the class has seen all that the client sees. Returns whether it did, which is a move of its own.
+    virtual bool liftCover() = 0;
     /// The class's prediction for the step, if it was asked for one.
     virtual std::optional<Prediction> prediction() const = 0;
 };

@@ -83,8 +83,10 @@ void PredictionController::answer(const Prediction &prediction)
     Q_EMIT answered(prediction);
     if (prediction.isMade() || m_playback.isPresenting())
         m_answer = Answer{prediction, timeline.latest().fold(), timeline.events().size()};
-    if (m_savedQuestion)
+    if (std::exchange(m_savedQuestion, std::nullopt)) {
+        m_playback.refresh();
         return Q_EMIT continueSaved();
+    }
     closeLiveQuestion();
     m_playback.refresh();
     Q_EMIT continueLive();

@@ -49,14 +49,15 @@ QList<SlideChoice> questionChoices(const SavedRun &slide)
                                                 {Asked::Charges, SlideChoiceText::tr("The number of charges")},
                                                 {Asked::RowsAfterCrash, SlideChoiceText::tr("The rows after the crash")},
                                                 {Asked::LastReply, SlideChoiceText::tr("The last reply")},
-                                                {Asked::Outcome, SlideChoiceText::tr("The outcome of the requests")}};
+                                                {Asked::Outcome, SlideChoiceText::tr("The outcome of the requests")},
+                                                {Asked::Retry, SlideChoiceText::tr("Whether to retry, with the server covered")}};
     const Experiment &experiment = slide.recording.experiment;
     Asked asked = slideOptions(slide).question;
     if (!canAsk(asked, experiment))
         asked = usualQuestion(experiment);
     QList<SlideChoice> choices;
     for (const auto &[question, text] : questions) {
-        if (canAsk(question, experiment))
+        if (canAsk(question, slide.recording) && !(question == Asked::Retry && slide.comparedRun))
             choices.append(
                 {text, question == asked, [chosen = question](SavedRun &edited) { ownOptions(edited).question = chosen; }});
     }

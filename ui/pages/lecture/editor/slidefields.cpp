@@ -179,7 +179,7 @@ void SlideFields::showOptions(const SavedRun &slide)
     setShown(m_question, hasRun);
     setShown(m_picture, hasRun && !slide.comparedRun);
     setShown(m_comparison, hasRun);
-    setShown(m_moment, hasCrash && options.question != SlideOptions::Question::None);
+    setShown(m_moment, hasCrash && options.question != SlideOptions::Question::None && !options.isCovered());
     m_optional->setChecked(options.isOptional);
     m_live->setVisible(hasRun);
     if (!hasRun)

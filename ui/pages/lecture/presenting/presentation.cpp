@@ -54,6 +54,7 @@ void Presentation::followLab()
     // Queued, so that the page has the new events and the new state.
     connect(&m_lab.session, &LabSession::stateChanged, this, &Presentation::askIfDue, Qt::QueuedConnection);
     connect(&m_lab.scenarios, &ScenarioController::ready, this, &Presentation::askIfDue);
+    connect(&m_lab.scenarios, &ScenarioController::ready, this, &Presentation::playToVote);
     connect(&m_lab.playback, &PlaybackModel::eventsAdded, this,
             [this] { m_lab.playback.isLive() ? noteManualActions() : askIfDue(); });
 }
@@ -95,10 +96,10 @@ void Presentation::pause()
 
 void Presentation::discard()
 {
+    leaveSlide();
     m_slides.clear();
     m_firstRun.reset();
     m_canResume = false;
-    leaveSlide();
     if (!std::exchange(m_hasLentSettings, false))
         return;
     m_lab.scenarios.abandon();
@@ -127,6 +128,21 @@ bool Presentation::isAtStart() const
 const Recording *Presentation::plannedRun() const
 {
     return m_state == State::WhatIf ? nullptr : &slide().recording;
+}
+
+QList<qsizetype> Presentation::ownStops()
+{
+    if (m_state == State::WhatIf || !texts().options.isCovered())
+        return {};
+    return {texts().askedAt, slide().recording.events.size()};
+}
+
+bool Presentation::liftCover()
+{
+    if (ownStops().isEmpty() || !isCovered() || m_lab.playback.position() < texts().askedAt)
+        return false;
+    m_lab.toggles.setOpen(PanelToggles::Cover, false);
+    return true;
 }
 
 std::optional<Prediction> Presentation::prediction() const
@@ -178,6 +194,8 @@ void Presentation::noteManualActions()
 
 void Presentation::leaveSlide()
 {
+    if (!m_slides.isEmpty() && !ownStops().isEmpty())
+        m_lab.toggles.setOpen(PanelToggles::Cover, false);
     m_lab.playback.setStepBaseline(std::nullopt);
     m_state = State::WhatIf;
 }
@@ -209,6 +227,7 @@ void Presentation::showSlide(qsizetype position)
     const Recording &run = slide().recording;
     m_answer.setStep(m_row, slide(), shown);
     m_position = position == kWholeRun ? run.events.size() : position;
+    m_lab.toggles.setOpen(PanelToggles::Cover, shown.options.isCovered() && m_position <= shown.askedAt);
     const Scenario *scenario = scenarioOf(slide());
     const bool runsLive = !slide().isText() && shown.options.runsLive && position == 1 && !m_lab.session.file().isEmpty() &&
                           (scenario || canRunLive(run));
@@ -217,7 +236,8 @@ void Presentation::showSlide(qsizetype position)
         m_lab.playback.showLive();
     }
     if (!slide().isText()) {
-        m_lab.scenarios.select(experimentToRepeat(run), scenario, shown.options.question);
+        const auto whatIfQuestion = shown.options.isCovered() ? usualQuestion(run.experiment) : shown.options.question;
+        m_lab.scenarios.select(experimentToRepeat(run), scenario, whatIfQuestion);
         m_hasLentSettings = true;
     }
     if (runsLive) {
@@ -230,6 +250,14 @@ void Presentation::showSlide(qsizetype position)
     askIfDue();
     if (position == kWholeRun)
         showKeptView();
+    playToVote();
+}
+
+/// A covered slide has nothing to show before the client times out, so it needs no press to start.
+void Presentation::playToVote()
+{
+    if (isActive() && m_state != State::Starting && !ownStops().isEmpty() && m_lab.playback.position() <= 1)
+        m_lab.presenter.next();
 }
 
 /// Shows the slide's comparison or selected request. Returns false if it has none, or that is already shown.
@@ -295,7 +323,8 @@ bool Presentation::previous()
         showSlide(m_position);
         return true;
     }
-    if (isAtStart() || (m_firstRun && m_state == State::Recorded)) // Run A appeared in one step.
+    const bool isAtVote = !ownStops().isEmpty() && m_lab.playback.position() <= texts().askedAt;
+    if (isAtStart() || isAtVote || (m_firstRun && m_state == State::Recorded)) // Run A appeared in one step.
         return go(-1);
     m_lab.presenter.previous();
     repeatIfRewound();
@@ -310,6 +339,8 @@ bool Presentation::stepRow(int by)
     }
     if (by > 0) // At the end of a slide, Step must not start a new run.
         return m_lab.presenter.stepForward() || (m_state != State::WhatIf && m_lab.session.state() == LabSession::State::Idle);
+    if (!ownStops().isEmpty() && m_lab.playback.position() <= 2) // From its start, the slide would play again.
+        return false;
     const bool hasMoved = m_lab.presenter.stepBack();
     repeatIfRewound();
     return hasMoved;
@@ -362,7 +393,7 @@ LabLayout::View Presentation::view() const
         return LabLayout::View::Text;
     if (m_lab.comparisons.view())
         return LabLayout::View::None;
-    return isAtStart() || !m_lab.playback.isOfRun() ? LabLayout::View::Question : LabLayout::View::Run;
+    return isAtStart() || isCovered() || !m_lab.playback.isOfRun() ? LabLayout::View::Question : LabLayout::View::Run;
 }
 
 LabLayout::Header Presentation::header(const Slide &shown) const
@@ -409,28 +440,40 @@ Slide Presentation::whatIfTexts() const
     return {title, parts.join(u"  ·  "), {}};
 }
 
+bool Presentation::isAnsweredByCrash() const
+{
+    return prediction() && m_state != State::Starting && m_answer.isAnsweredByCrash(m_lab.playback.position());
+}
+
+QString Presentation::titleNow(const Slide &shown) const
+{
+    if (isCovered())
+        return shown.title;
+    if (hasReachedConclusion() && !shown.answerTitle.isEmpty())
+        return shown.answerTitle;
+    if (isAnsweredByCrash())
+        return crashRowsSentence(m_lab.playback.moment());
+    if (!shown.uncoveredTitle.isEmpty() && m_lab.playback.position() >= shown.askedAt)
+        return shown.uncoveredTitle;
+    const bool showsSecondRun = slide().comparedRun && !isWhatIf() && !m_lab.comparisons.view();
+    return showsSecondRun ? secondRunTitle(slide()) : shown.title;
+}
+
 void Presentation::showCaption(const Slide &shown)
 {
     const PlaybackModel &playback = m_lab.playback;
-    const bool isAnswered = hasReachedConclusion(), isConcluded = isAnswered && !shown.conclusion.isEmpty();
-    const bool isAfterCrash = prediction() && m_state != State::Starting && m_answer.isAnsweredByCrash(playback.position());
-    const bool showsSecondRun = slide().comparedRun && !isWhatIf() && !m_lab.comparisons.view();
-    QString title = markedTitle(showsSecondRun ? secondRunTitle(slide()) : shown.title, shown.options);
-    if (isAnswered && !shown.answerTitle.isEmpty())
-        title = shown.answerTitle;
-    else if (isAfterCrash)
-        title = crashRowsSentence(playback.moment());
-
+    const bool isConcluded = hasReachedConclusion() && !shown.conclusion.isEmpty() && !isCovered();
+    const bool isAfterVote = shown.options.isCovered() && !isCovered() && prediction() && prediction()->isMade();
+    const bool showsAnswer = shown.options.isCovered() ? isAfterVote : isAnsweredByCrash() || (isConcluded && prediction());
     std::optional<Experiment> settings;
-    if (!showsText() && !m_lab.comparisons.view() && !shown.captionHasSettings) {
+    if (!showsText() && !m_lab.comparisons.view() && !shown.captionHasSettings && !isCovered()) {
         const bool hasManualKill = m_state == State::Recorded && !shown.interventions.isEmpty();
         settings = hasManualKill ? settingsAsRun(slide().recording) : playback.timeline().experiment();
     }
     CaptionBar &caption = m_lab.layout.caption();
     caption.setText(isConcluded ? shown.fullConclusion() : shown.caption, isConcluded);
-    caption.setAnswer(isAfterCrash || (isConcluded && prediction()) ? m_answer.contentAt(playback.moment())
-                                                                    : AnswerRow::Content());
-    caption.setTitle(title);
+    caption.setAnswer(showsAnswer ? m_answer.contentAt(playback.moment()) : AnswerRow::Content());
+    caption.setTitle(titleNow(shown));
     caption.setSettings(settings, shown.interventions);
     caption.setPlace(m_state == State::WhatIf ? -1 : m_row, int(m_slides.size()));
     caption.show();

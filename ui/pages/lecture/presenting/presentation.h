@@ -38,6 +38,8 @@ public:
     bool turnPage(int by) override;
     bool stepRow(int by) override;
     const Recording *plannedRun() const override;
+    QList<qsizetype> ownStops() override;
+    bool liftCover() override;
     std::optional<Prediction> prediction() const override;
 
 private:
@@ -56,6 +58,7 @@ private:
     bool hasPendingEdit() const;
     bool isAtStart() const;
     bool hasReachedConclusion() const;
+    bool isCovered() const { return m_lab.toggles.isOpen(PanelToggles::Cover); }
 
     void followLab();
     void noteNewLiveRun();
@@ -69,12 +72,15 @@ private:
     bool previous();
     void repeatIfRewound();
     void askIfDue();
+    void playToVote();
 
     void showMoment();
     LabLayout::View view() const;
     LabLayout::Header header(const Slide &shown) const;
     SlideOptions panels();
     Slide whatIfTexts() const;
+    QString titleNow(const Slide &shown) const;
+    bool isAnsweredByCrash() const;
     void showCaption(const Slide &shown);
 
     LabView::Parts m_lab;

@@ -31,7 +31,9 @@ AnswerRow::Content StepAnswer::contentAt(const Moment &now) const
     const CrashQuestion &question = m_prediction->question;
     const bool isAboutCrash = m_crashPosition > 0;
     AnswerRow::Content content{answerLabel(question), choicesOf(question), correctChoice(question, now)};
-    QStringList remarks{m_prediction->beside(now).trimmed()};
+    if (!question.hasAnswer() && m_prediction->said)
+        content.options = {content.options.value(*m_prediction->said)};
+    QStringList remarks{question.hasAnswer() ? m_prediction->beside(now).trimmed() : QString()};
     if (isAboutCrash && now.hasEnded())
         remarks << AnswerRow::tr("In the end: (%1, %2).").arg(now.counts().jobs).arg(now.counts().records);
     content.remark = remarks.join(u' ').trimmed();
