@@ -121,11 +121,11 @@ QString faultClassTitle(FaultClass fault)
     return GuaranteeText::tr("Expiry");
 }
 
-QString faultClassSubtitle(FaultClass fault)
+QString faultClassSubtitle(FaultClass fault, const GuaranteeSettings &settings)
 {
     switch (fault) {
-    case FaultClass::Kill:
-    case FaultClass::PowerCut: return GuaranteeText::tr("at any step");
+    case FaultClass::Kill: return GuaranteeText::tr("at any step");
+    case FaultClass::PowerCut: return u"%1, %2"_s.arg(journalWord(settings.journal), synchronousWord(settings.synchronous));
     case FaultClass::Race: return GuaranteeText::tr("two at once");
     case FaultClass::ReusedId: return GuaranteeText::tr("another payload");
     case FaultClass::Expiry: break;

@@ -9,7 +9,7 @@ namespace retrylab {
 /// "Reused ID"
 QString faultClassTitle(FaultClass fault);
 /// "another payload"
-QString faultClassSubtitle(FaultClass fault);
+QString faultClassSubtitle(FaultClass fault, const GuaranteeSettings &settings);
 
 /// The verdict whose colour the cell has.
 Judgement guaranteeTone(const Guarantee &cell);

@@ -323,7 +323,7 @@ void Figure::addSettings(const FigureContent &content)
 {
     QStringList settings;
     if (content.showsComparison()) {
-        settings = comparisonText(content.clock->runIn(0, content.columns).latest(), content.clock->runIn(1, content.columns).latest()).sharedSettings;
+        settings = sharedSettings(content.clock->runIn(0, content.columns).latest(), content.clock->runIn(1, content.columns).latest());
     } else if (showsTrafficPair(content)) {
         settings = commonSettings(content.run->baseline->experiment, content.run->experiment); // Each grid names the others.
     } else {
@@ -464,7 +464,7 @@ void Figure::addTwoRuns(const FigureContent &content, const QList<FigurePart> &p
         std::array<std::unique_ptr<FigureBlock>, 2> tables;
         for (std::size_t side = 0; parts.contains(FigurePart::Tables) && side < tables.size(); ++side)
             tables[side] = comparedTablesBlock(shown[side].latest());
-        add(std::make_unique<ComparisonBlock>(m_look, clock, content.columns, comparisonText(shown[0].latest(), shown[1].latest()).headings,
+        add(std::make_unique<ComparisonBlock>(m_look, clock, content.columns, pairTitles(shown[0].latest(), shown[1].latest()),
                                               std::array{detailOf(shown[0]), detailOf(shown[1])}, std::move(tables)));
     }
     for (int number : {0, 1}) {

@@ -59,8 +59,12 @@ SlidePicture SlidePicture::ofAnswer(const SavedRun &run, const SlideAnswer &answ
         return picture;
     }
     const RunAlignment alignment(masked(*run.comparedRun), masked(run.recording));
-    picture.addTraces(std::make_shared<ComparisonBlock>(picture.m_look, alignment, alignment.columnCount(),
-                                                        pairTitles(alignment.run(0).latest(), alignment.run(1).latest())));
+    const Moment &a = alignment.run(0).latest(), &b = alignment.run(1).latest();
+    std::array<QString, 2> results; // Other headings end with them.
+    if (settingDifference(a.experiment(), b.experiment()))
+        results = {headlineOf(a).text, headlineOf(b).text};
+    picture.addTraces(
+        std::make_shared<ComparisonBlock>(picture.m_look, alignment, alignment.columnCount(), pairTitles(a, b), results));
     return picture;
 }
 

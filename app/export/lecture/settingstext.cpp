@@ -215,7 +215,10 @@ QStringList sharedSettings(const Moment &first, const Moment &second)
     const QList<NamedSetting> others = settingsOf(second);
     for (qsizetype i = 0; i < settings.size(); ++i)
         settings[i].matters = settings[i].value == others[i].value && (settings[i].matters || others[i].matters);
-    return settingLines(settings);
+    const Experiment &a = first.experiment(), &b = second.experiment();
+    QStringList lines = (settingDifference(a, b) ? commonSettings(a, b) : QStringList()) + settingLines(settings);
+    lines.removeDuplicates();
+    return lines;
 }
 
 QString settingsLine(QStringList settings)
@@ -250,8 +253,29 @@ QStringList differingSettings(const Experiment &own, const Experiment &other)
     return lines;
 }
 
+std::optional<std::array<QString, 2>> settingDifference(const Experiment &first, const Experiment &second)
+{
+    const auto ownSettings = [](const Experiment &own, Experiment other) {
+        other.emptyFirst = own.emptyFirst; // A run on a temporary file has nothing to empty.
+        return differingSettings(own, other).join(u" · ");
+    };
+    const bool hasSameCrash = first.design == second.design && first.fault.kind == second.fault.kind &&
+                              first.fault.place == second.fault.place;
+    const std::array difference{ownSettings(first, second), ownSettings(second, first)};
+    return hasSameCrash && !difference[0].isEmpty() ? std::optional(difference) : std::nullopt;
+}
+
+QStringList commonSettings(const Experiment &first, const Experiment &second)
+{
+    QStringList settings = decidingSettings(first);
+    settings.removeIf([others = decidingSettings(second)](const QString &setting) { return !others.contains(setting); });
+    return settings;
+}
+
 std::array<QString, 2> pairTitles(const Moment &first, const Moment &second)
 {
+    if (const auto difference = settingDifference(first.experiment(), second.experiment()))
+        return *difference;
     const auto titleOf = [](const Moment &run, Experiment other) {
         const Experiment &own = run.experiment();
         other.design = own.design; // The label names these.

@@ -104,6 +104,21 @@ QString nameWithDurability(const Recording &run)
     return nameOf(run) + durabilitySuffix(run);
 }
 
+std::array<QString, 2> namesOfComparedRuns(const SavedRun &comparison)
+{
+    const Recording &first = *comparison.comparedRun, &second = comparison.recording;
+    return settingDifference(first.experiment, second.experiment)
+        .value_or(std::array{nameWithDurability(first), nameWithDurability(second)});
+}
+
+/// The name of one run would stand above the result of the other.
+QString titleOfComparison(const SavedRun &comparison)
+{
+    const Experiment &first = comparison.comparedRun->experiment, &second = comparison.recording.experiment;
+    const QStringList changes = changedSettings(first, second);
+    return changes.size() == 1 && settingDifference(first, second) ? changes[0] : SlideText::tr("Two runs side by side");
+}
+
 } // namespace
 
 Question usualQuestion(const Experiment &experiment)
@@ -212,8 +227,8 @@ QString slideTitle(const SavedRun &run)
         return SlideText::tr("A commit in %1 mode at %2").arg(journalWord(cut->journal), synchronousWord(cut->synchronous));
     if (run.isText())
         return SlideText::tr("Untitled slide");
-    if (run.comparedRun) // The name of one run would stand above the result of the other.
-        return SlideText::tr("Two runs side by side");
+    if (run.comparedRun)
+        return titleOfComparison(run);
     return slideOptions(run).isCovered() ? HeadlineText::tr("What does the client know?") : nameWithDurability(run.recording);
 }
 
@@ -294,13 +309,13 @@ SavedRun firstRunOf(const SavedRun &comparison)
     const Recording &run = *comparison.comparedRun;
     SlideOptions options;
     useUsualPanels(options, run);
-    return {.recording = run, .name = SlideText::tr("Run A: %1").arg(nameWithDurability(run)), .options = options};
+    return {.recording = run, .name = SlideText::tr("Run A: %1").arg(namesOfComparedRuns(comparison)[0]), .options = options};
 }
 
 QString secondRunTitle(const SavedRun &comparison)
 {
     const bool hasTitle = !comparison.name.trimmed().isEmpty() || scenarioOf(comparison);
-    return SlideText::tr("Run B: %1").arg(hasTitle ? slideTitle(comparison) : nameWithDurability(comparison.recording));
+    return SlideText::tr("Run B: %1").arg(hasTitle ? slideTitle(comparison) : namesOfComparedRuns(comparison)[1]);
 }
 
 QString markedTitle(const QString &title, const SlideOptions &options)

@@ -9,7 +9,7 @@ QList<QList<PageCell>> pageCellsOf(const GuaranteeTable &table)
 {
     QList<QList<PageCell>> rows{{{WebPageText::tr("Design")}}};
     for (const FaultClass fault : kFaultClasses)
-        rows.first().append({faultClassTitle(fault) + u'\n' + faultClassSubtitle(fault)});
+        rows.first().append({faultClassTitle(fault) + u'\n' + faultClassSubtitle(fault, table.settings)});
     for (const DesignGuarantees &row : table.rows) {
         rows.append({{guaranteeRowTitle(table, row)}});
         for (const Guarantee &cell : row.cells) {

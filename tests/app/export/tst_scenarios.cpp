@@ -29,6 +29,10 @@ private Q_SLOTS:
         QTest::addColumn<QString>("id");
         for (const Scenario &scenario : scenarios())
             QTest::newRow(qPrintable(scenario.id())) << scenario.id();
+        for (const Scenario &scenario : chapterScenarios()) {
+            if (scenario.options().isCovered())
+                QTest::newRow(qPrintable(scenario.id())) << scenario.id();
+        }
     }
     void theConclusionHolds()
     {
@@ -39,7 +43,8 @@ private Q_SLOTS:
         const Moment end = endOf(run);
         QCOMPARE(scenario.contradictionsIn(end).join("; "), QString());
         QVERIFY(scenario.holdsFor(end));
-        QCOMPARE(end.kill().has_value(), scenario.caption().contains("killed") || scenario.experiment().fault.cutsPower() ||
+        const QString story = scenario.options().isCovered() ? scenario.conclusion() : scenario.caption();
+        QCOMPARE(end.kill().has_value(), story.contains("killed") || scenario.experiment().fault.cutsPower() ||
                                              scenario.caption().contains("same crash") ||
                                              scenario.experiment().cutAfterRequests > 0);
 

@@ -25,6 +25,7 @@ class TestProjector : public QObject, private WindowTest
 {
     Q_OBJECT
 
+    static constexpr qreal kSmallDiagramText = 0.9; ///< Of a box's title, as a share of the diagram's font.
     QStringList m_problems;
 
     void key(Qt::Key which) { QTest::keyClick(m_window.get(), which); }
@@ -126,7 +127,9 @@ class TestProjector : public QObject, private WindowTest
         if (const auto *layers = find<LayersView>(); layers->isVisible())
             require(layers->fontInfo().pixelSize(), 20);
         const TraceView &trace = diagram().traceView();
-        if (!trace.isVisible())
+        if (const DiagramView &system = diagram().diagramView(); !trace.isVisible() && !diagram().overview().isVisible())
+            require(system.scene().scene.scale * kSmallDiagramText * system.fontInfo().pixelSize(), 20);
+        else if (!trace.isVisible())
             require(diagram().overview().scene().scale * diagram().fontInfo().pixelSize(), diagram().isVisible() ? 20 : 0);
         else if (now().hasEnded())
             require(trace.traceLayout().font().size(), trace.itemCount() > 18 ? 16 : 20);
@@ -169,7 +172,7 @@ class TestProjector : public QObject, private WindowTest
     {
         QVERIFY2(waitForStart(scenario), qPrintable(scenario.id()));
         QTRY_VERIFY2(isAsking() && !now().kill(), qPrintable(scenario.id()));
-        QCOMPARE(label("slideTitle"), markedTitle(scenario.title(), scenario.options()));
+        QCOMPARE(label("slideTitle"), scenario.title());
         savePicture(step + "-question");
         for (const QString &problem : questionProblems())
             m_problems << step + ": " + problem;
@@ -202,6 +205,19 @@ class TestProjector : public QObject, private WindowTest
             m_problems << step + ": no outbox table";
         if (const auto &kill = now().kill())
             QVERIFY(!processExists(kill->pid));
+    }
+
+    void visitCoveredRun(const Scenario &scenario, const QString &step)
+    {
+        QTRY_VERIFY2(scenario.isSetUpIn(now().experiment()) && isAsking() && isResting(), qPrintable(scenario.id()));
+        inspect(step + "-question");
+        key(Qt::Key_1);
+        QVERIFY(!m_window->view().isServerCovered());
+        RevealCheck reveal;
+        inspectRun(step + "-uncovered", reveal);
+        QVERIFY(goToNextStop() && now().hasEnded());
+        inspectRun(step + "-end", reveal);
+        QCOMPARE(label("slideTitle"), scenario.answerTitle());
     }
 
 private Q_SLOTS:
@@ -239,15 +255,17 @@ private Q_SLOTS:
             QVERIFY(find<QToolButton>("lecturePlace")->text().startsWith(QString::number(++number)));
             const QString step = QString::asprintf("%02d", number);
             if (scenario.isText()) {
-                QCOMPARE(label("textSlideTitle"), markedTitle(scenario.title(), scenario.options()));
+                QCOMPARE(label("textSlideTitle"), scenario.title());
                 inspect(step);
+            } else if (scenario.options().isCovered()) {
+                visitCoveredRun(scenario, step);
             } else {
                 visitRun(scenario, step);
             }
             key(Qt::Key_Right);
         }
         QVERIFY(isShown("textSlideTitle") && isResting()); // The last slide stays.
-        QCOMPARE(label("textSlideTitle"), markedTitle(steps.constLast().title(), steps.constLast().options()));
+        QCOMPARE(label("textSlideTitle"), steps.constLast().title());
         QCOMPARE(m_window->size(), size);
     }
 
@@ -317,7 +335,7 @@ private Q_SLOTS:
                 question->close();
         });
         dismissal.start(0);
-        m_window->presentation().jumpTo(2);
+        m_window->presentation().jumpTo(5);
         QTRY_VERIFY(!questions.isEmpty() || (!now().experiment().fault.cutsPower() && now().eventCount() == 1));
         QCOMPARE(questions.size(), 0);
     }

@@ -69,9 +69,11 @@ QVariant GuaranteeModel::headerData(int section, Qt::Orientation orientation, in
     if (section == 0)
         return tr("Design");
     const auto fault = FaultClass(section - 1);
-    if (m_isCompact && role == Qt::DisplayRole)
-        return faultClassTitle(fault);
-    return QString(faultClassTitle(fault) + u'\n' + faultClassSubtitle(fault));
+    if (!m_isCompact || role != Qt::DisplayRole)
+        return QString(faultClassTitle(fault) + u'\n' + faultClassSubtitle(fault, m_table.settings));
+    if (fault == FaultClass::PowerCut) // Its results hold only at this level.
+        return u"%1 (%2)"_s.arg(faultClassTitle(fault), synchronousWord(m_table.settings.synchronous));
+    return faultClassTitle(fault);
 }
 
 } // namespace retrylab

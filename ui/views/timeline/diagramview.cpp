@@ -20,7 +20,7 @@ namespace {
 constexpr int kTravelMs = 220;             ///< Less than one step at the usual speed.
 constexpr qsizetype kMaxTravelEvents = 40; ///< After a longer jump, the two diagrams have too little in common.
 constexpr qreal kLeastDiagramScale = 0.9, kLeastPresentedDiagramScale = 0.7, kMostDiagramScale = 1.5;
-constexpr qreal kPresentedFoldedScale = 0.8;
+constexpr qreal kPresentedFoldedScale = 0.8, kLeastScaleOnSlide = 1.25;
 
 } // namespace
 
@@ -84,8 +84,9 @@ const DiagramScene &DiagramView::scene() const
 {
     if (m_scene)
         return *m_scene;
+    const qreal leastPresented = m_state.fillsSlide ? kLeastScaleOnSlide : kLeastPresentedDiagramScale;
     const DiagramOptions options{.size = (QSizeF(size()) - 2 * QSizeF(origin().x(), origin().y())).expandedTo({1, 1}),
-                                 .minScale = m_state.isPresented ? kLeastPresentedDiagramScale : kLeastDiagramScale,
+                                 .minScale = m_state.isPresented ? leastPresented : kLeastDiagramScale,
                                  .maxScale = kMostDiagramScale,
                                  .offers = m_state.offers,
                                  .showsControls = m_state.showsControls,

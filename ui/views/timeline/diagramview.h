@@ -24,6 +24,7 @@ public:
         bool isFolded = false, canFold = false;
         bool showsControls = true;
         bool isPresented = false;
+        bool fillsSlide = false; ///< Its smallest text must be legible from the back row.
     };
 
     DiagramView();

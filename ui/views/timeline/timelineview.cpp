@@ -21,6 +21,7 @@ constexpr int kFastRefreshMs = 100, kFastBatch = 40; ///< For runs that deliver 
 // In lines of text.
 constexpr qreal kLargeDiagramHeight = 14.7, kSimpleDiagramHeight = 11.5, kUsualDiagramWidth = 36,
                 kLeastHeightForLargeDiagram = 11, kLeastHeightForDiagram = 9, kLeastPresentedWidth = 26;
+constexpr int kLeastSlideWidth = 40; ///< In font sizes.
 constexpr qreal kMostDiagramShare = 0.56, kMostPresentedShare = 0.5; ///< Of the view's height, if something stands below it.
 } // namespace
 
@@ -362,7 +363,8 @@ void TimelineView::refreshDiagram() const
                            .isFolded = isFolded(),
                            .canFold = hasRun && !m_isCovered,
                            .showsControls = m_showsControls,
-                           .isPresented = m_picture.hidesLaterRows},
+                           .isPresented = m_picture.hidesLaterRows,
+                           .fillsSlide = showsOnlyDiagram() && width() >= kLeastSlideWidth * fontInfo().pixelSize()},
                           m_isAnimated);
     m_diagram->setWantedHeight(m_diagram->isFolded() ? m_diagram->foldedHeight() : largeHeightOf(diagram));
 }

@@ -30,6 +30,8 @@ class TestWhatIfs : public QObject, private PresentingTest
         if (kind == "comparison")
             slide.comparedRun = record(LabTest::experiment(u"one-commit", "before-insert-record"));
         slide.options = slideOptions(slide);
+        if (scenario && scenario->options().isCovered())
+            slide.options = scenario->options();
         slide.options->runsLive = kind.startsWith("live");
         slide.options->request = kind == "selected request" ? 1 : -1;
         return slide;
@@ -173,9 +175,10 @@ private Q_SLOTS:
         QTest::addColumn<QString>("moment");
         const QStringList kinds{
             "live after-commit", "live exercise-1",        "live race",  "live power-cut",   "live traffic-fixed",
-            "replayed",          "replayed traffic-fixed", "comparison", "selected request", "text"};
+            "replayed",          "replayed traffic-fixed", "comparison", "selected request", "text",
+            "live covered-lost-reply", "replayed covered-kill"};
         QStringList sampled{"live after-commit, start", "live after-commit, middle", "live traffic-fixed, middle",
-                            "live power-cut, back from the next slide", "live exercise-1, end"};
+                            "live power-cut, back from the next slide", "live exercise-1, end", "live covered-lost-reply, start"};
         for (const QString &kind : kinds)
             sampled << kind + ", rewound";
         Sample sample = Sample::of(sampled);

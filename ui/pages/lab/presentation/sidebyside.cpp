@@ -136,11 +136,13 @@ void SideBySide::showMoment(int columns)
         for (QTableView *table : side.viewer.tables()->findChildren<QTableView *>())
             table->setAccessibleDescription(title);
     }
-    QPalette marked; // Like the line in the traces.
-    if (m_alignment.firstDifferingEvent(0, known) >= 0)
+    const bool isSlide = m_isStep && m_presenting; // Its title has the difference.
+    QPalette marked;                               // Like the line in the traces.
+    if (!isSlide && m_alignment.firstDifferingEvent(0, known) >= 0)
         marked.setColor(QPalette::WindowText, colorsOf(palette()).warn);
     m_difference->setPalette(marked);
-    m_difference->setText(m_alignment.sentenceIn(known));
+    m_difference->setText(isSlide ? settingsLine(sharedSettings(m_alignment.run(0).latest(), m_alignment.run(1).latest()))
+                                  : m_alignment.sentenceIn(known));
     m_rewind->showPosition(m_columns - 1, m_alignment.columnCount() - 1);
 }
 

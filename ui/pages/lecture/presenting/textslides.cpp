@@ -19,7 +19,7 @@ void TextSlides::show(const SavedRun &slide, bool isFirst)
     const Slide texts = slideOf(slide);
     QWidget *picture = pictureOf(slide);
     m_view->setPicture(picture);
-    m_view->setSlide(markedTitle(texts.title, texts.options), texts.caption, isFirst && !picture);
+    m_view->setSlide(texts.title, texts.caption, isFirst && !picture);
 }
 
 Slide TextSlides::captionOf(const SavedRun &slide)
