@@ -4854,6 +4854,18 @@
         <source>The kill point was not tested.</source>
         <translation>종료 지점은 테스트하지 못했습니다.</translation>
     </message>
+    <message>
+        <source>The network lost the request.</source>
+        <translation>네트워크에서 요청이 유실됐습니다.</translation>
+    </message>
+    <message>
+        <source>What does the client know?</source>
+        <translation>클라이언트는 무엇을 알고 있을까?</translation>
+    </message>
+    <message>
+        <source>Should the client retry?</source>
+        <translation>클라이언트는 재시도해야 할까요?</translation>
+    </message>
 </context>
 <context>
     <name>InterventionText</name>
@@ -5093,6 +5105,10 @@
     <message>
         <source>The reply is marked as lost.</source>
         <translation>응답은 유실로 표시되어 있습니다.</translation>
+    </message>
+    <message>
+        <source>The client has no reply. The server is covered.</source>
+        <translation>클라이언트는 응답을 받지 못했습니다. 서버는 가려져 있습니다.</translation>
     </message>
 </context>
 <context>
@@ -7114,6 +7130,18 @@
     <message>
         <source>Jobs in the worst case:</source>
         <translation>최악의 경우 작업 수:</translation>
+    </message>
+    <message>
+        <source>Retry</source>
+        <translation>재시도한다</translation>
+    </message>
+    <message>
+        <source>Do not retry</source>
+        <translation>재시도하지 않는다</translation>
+    </message>
+    <message>
+        <source>Your vote:</source>
+        <translation>투표:</translation>
     </message>
 </context>
 <context>
@@ -11104,6 +11132,10 @@
     <message>
         <source>No other run</source>
         <translation>비교하지 않음</translation>
+    </message>
+    <message>
+        <source>Whether to retry, with the server covered</source>
+        <translation>재시도할지 여부(서버를 가림)</translation>
     </message>
 </context>
 <context>
@@ -16092,10 +16124,6 @@ MIT 라이선스로 배포합니다. Qt는 GNU LGPL 버전 3에 따라 사용합
     <message>
         <source>Outcomes at each kill point</source>
         <translation>종료 지점별 결과</translation>
-    </message>
-    <message>
-        <source>What does the client know?</source>
-        <translation>클라이언트는 무엇을 알고 있을까?</translation>
     </message>
     <message>
         <source>The settings have changed since this run started.</source>

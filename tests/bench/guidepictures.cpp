@@ -131,7 +131,7 @@ private Q_SLOTS:
 
     void lecture()
     {
-        constexpr int kEffectOnlyStep = 6;
+        constexpr int kEffectOnlyStep = 10;
         QSettings().setValue("asksAtDeath", true);
         openLab();
         find<QAction>("presentChapter")->trigger();

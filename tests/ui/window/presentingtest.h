@@ -18,7 +18,13 @@ protected:
     QString caption() const { return find<QLabel>("caption")->isVisible() ? label("caption") : QString(); }
     /// The caption without the conditions that precede the conclusion of a power cut.
     QString conclusion() const { return caption().remove(cutConditionsSentence(m_window->view().playback().moment())).trimmed(); }
-    static QString placeOf(int step) { return QStringLiteral("%1 of %2").arg(step).arg(chapterScenarios().size()); }
+    /// In the supplied lecture.
+    static int rowOf(const QString &id)
+    {
+        const QList<Scenario> steps = chapterScenarios();
+        return int(std::ranges::find(steps, id, &Scenario::id) - steps.begin());
+    }
+    static QString placeOf(const QString &id) { return QStringLiteral("%1 of %2").arg(rowOf(id) + 1).arg(chapterScenarios().size()); }
     QString place() const { return find<QToolButton>("lecturePlace")->text(); }
     bool isAsking() const { return m_window->view().findChild<HeadlineBar *>()->isAsking(); }
     QString headline() const { return m_window->view().findChild<QLabel *>("headlineText")->text(); }
@@ -91,9 +97,7 @@ protected:
     }
     void jumpTo(const QString &id)
     {
-        const QList<Scenario> steps = chapterScenarios();
-        const int index = int(std::ranges::find(steps, id, &Scenario::id) - steps.begin());
-        clickEntry("lecturePlace", [index](QMenu &menu) { return menu.actions().value(index); });
+        clickEntry("lecturePlace", [index = rowOf(id)](QMenu &menu) { return menu.actions().value(index); });
         QTRY_VERIFY(findScenario(id)->isSetUpIn(now().experiment()) && isAsking());
         QTRY_COMPARE(m_window->session().pendingStarts(), 0);
     }

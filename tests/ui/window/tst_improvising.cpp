@@ -181,9 +181,9 @@ private Q_SLOTS:
     /// The expected options are reasoned from each step's caption.
     SLOW void everyQuestionOfTheChapterIsAnswered()
     {
-        const QStringList expected{"REPLAY",    "PAYLOAD_CONFLICT",
+        const QStringList expected{"1", "REPLAY",    "PAYLOAD_CONFLICT",
                                    "(0, 0)",    "(1, 1)",
-                                   "(1, 0)",    "1",
+                                   "(1, 0)",
                                    "1",         "duplicate",
                                    "once",      "1",
                                    "0",         "1",
@@ -193,7 +193,7 @@ private Q_SLOTS:
                                    "1",         "2 or more",
                                    "2 or more", "1",
                                    "0",         "1"};
-        start("retry");
+        start("lost-reply");
         QStringList marked;
         for (const Scenario &step : chapterScenarios()) {
             if (step.id() == "journal" || step.id() == "wal") {
@@ -201,7 +201,7 @@ private Q_SLOTS:
                 QTRY_VERIFY(find<PageTilesView>()->isVisible() && find<PageTilesView>()->shown().analysis);
                 key(Qt::Key_PageDown);
             }
-            if (step.isText())
+            if (step.isText() || step.options().isCovered()) // A vote has no answer.
                 continue;
             QTRY_VERIFY(step.isSetUpIn(now().experiment()) && isAsking());
             QVERIFY(now().eventCount() == 1 && markedOption().isEmpty());

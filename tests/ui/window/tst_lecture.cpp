@@ -2,6 +2,8 @@
 #include "ui/window/showntrace.h"
 #include "ui/window/windowtest.h"
 #include "views/explanation/headlinebar.h"
+#include "views/timeline/diagramview.h"
+#include "views/timeline/timelineview.h"
 
 #include <QCheckBox>
 #include <QDropEvent>
@@ -55,6 +57,11 @@ class TestLecture : public QObject, private WindowTest
     /// Empty while a presented step has its sentence instead.
     QString headline() const { return find<QLabel>("headlineText")->isVisible() ? label("headlineText") : QString(); }
     QStringList traceRows() const { return showntrace::rows(m_window->view()); }
+    QStringList shownTexts() const
+    {
+        const DiagramView &diagram = m_window->view().findChild<TimelineView *>()->diagramView();
+        return traceRows() << headline() << diagram.scene().scene.texts();
+    }
     QString rows() const { return column("jobs", 1).join(u'|') + u'/' + column("requests", 2).join(u'|'); }
 
 private Q_SLOTS:
@@ -140,9 +147,9 @@ private Q_SLOTS:
             QVERIFY(headline() != end); // It begins, and gives nothing away.
             for (int i = 0; i < 60 && headline() != end; ++i) {
                 QVERIFY(find<QWidget>("caption")->isVisible() || label("caption").isEmpty());
-                const QStringList before = traceRows() << headline();
+                const QStringList before = shownTexts();
                 key(Qt::Key_PageDown);
-                QVERIFY2((traceRows() << headline()) != before, qPrintable(before.join(u'\n'))); // Each press shows something.
+                QVERIFY2(shownTexts() != before, qPrintable(before.join(u'\n'))); // Each press shows something.
             }
             QCOMPARE(headline(), end);
         };

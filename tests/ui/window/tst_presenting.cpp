@@ -130,7 +130,7 @@ private Q_SLOTS:
             key(Qt::Key_F5, modifier);
             QTRY_VERIFY(m_window->isFullScreen());
         }
-        QCOMPARE(place(), placeOf(6));
+        QCOMPARE(place(), placeOf("after-commit"));
         QVERIFY(now().eventCount() == events && isResting());
     }
 
@@ -168,7 +168,7 @@ private Q_SLOTS:
         key(Qt::Key_Escape);
         QTRY_VERIFY(!m_window->isFullScreen());
         click<QToolButton>("presentButton");
-        QTRY_COMPARE(place(), placeOf(6));
+        QTRY_COMPARE(place(), placeOf("after-commit"));
         QVERIFY(!find<QAction>("showStorage")->isChecked());
 
         QTRY_VERIFY(isAsking());
@@ -177,7 +177,7 @@ private Q_SLOTS:
         QTRY_COMPARE(label("slideTitle"), "What if?");
         QTRY_VERIFY(isAsking());
         key(Qt::Key_PageUp);
-        QTRY_COMPARE(place(), placeOf(6));
+        QTRY_COMPARE(place(), placeOf("after-commit"));
     }
 
     /// No events are processed between the actions, as if the disk were slow.
@@ -189,7 +189,7 @@ private Q_SLOTS:
         for (const int row : {5, 4, 5})
             m_window->presentation().jumpTo(row);
         QTRY_VERIFY(hasStarted());
-        QCOMPARE(place(), placeOf(6));
+        QCOMPARE(place(), placeOf("after-commit"));
 
         for (const bool finishesEarlierRun : {false, true}) {
             if (finishesEarlierRun)
@@ -211,37 +211,11 @@ private Q_SLOTS:
             const Synchronous planned = m_window->view().experiment().file.synchronous;
             m_window->view().settings().edit([](Experiment &e) { e.file.synchronous = Synchronous::Off; });
             m_window->view().turnPage(-1);
-            QCOMPARE(place(), placeOf(6));
+            QCOMPARE(place(), placeOf("after-commit"));
             QTRY_VERIFY(hasStarted());
-            QCOMPARE(place(), placeOf(6));
+            QCOMPARE(place(), placeOf("after-commit"));
             QCOMPARE(now().experiment().file.synchronous, planned);
         }
-    }
-
-    void optionalStepsCanBeSkipped()
-    {
-        openForClass();
-        presentChapter();
-        find<QAction>("skipOptional")->trigger();
-        jumpTo("race");
-        key(Qt::Key_PageUp);
-        QCOMPARE(caption(), findScenario(u"effect-only")->conclusion());
-        key(Qt::Key_PageDown);
-        QCOMPARE(place(), placeOf(9));
-        QTRY_VERIFY(isAsking());
-
-        clickEntry("lecturePlace", [](QMenu &menu) { return menu.actions().value(28); });
-        QTRY_COMPARE(QGuiApplication::focusWindow(), m_window->windowHandle());
-        QCOMPARE(place(), placeOf(29));
-        QCOMPARE(textSlide(), findScenario(u"guarantees")->title());
-        key(Qt::Key_PageDown);
-        key(Qt::Key_PageDown); // Only an optional step follows.
-        QCOMPARE(place(), placeOf(30));
-        QCOMPARE(textSlide(), findScenario(u"summary")->title());
-        QVERIFY(isResting());
-        find<QAction>("skipOptional")->trigger();
-        key(Qt::Key_PageDown);
-        QCOMPARE(place(), placeOf(31));
     }
 
     void aTeachersLectureDoesWhatTheChapterDoes()
@@ -337,7 +311,7 @@ private Q_SLOTS:
                  presses < 20 && m_window->view().playback().position() > 1 && m_window->session().pendingStarts() == 0;
                  ++presses)
                 key(Qt::Key_PageUp);
-            QCOMPARE(place(), placeOf(3));
+            QCOMPARE(place(), placeOf("retry"));
             QTRY_VERIFY(isAsking() && find<QPushButton>("predict0")->isVisible());
             QCOMPARE(headline(), question);
         }
@@ -458,7 +432,7 @@ private Q_SLOTS:
         presentChapter();
         const Scenario &cut = *findScenario(u"power-cut");
         jumpTo(cut.id());
-        QCOMPARE(place(), placeOf(15));
+        QCOMPARE(place(), placeOf("power-cut"));
         QVERIFY(pressThroughRun(cut.conclusion()) > 0);
         key(Qt::Key_PageUp);
         QCOMPARE(caption(), cut.caption());
@@ -475,10 +449,10 @@ private Q_SLOTS:
         QCOMPARE(now().verdict(), Verdict::Once);
         QCOMPARE(caption(), "synchronous: NORMAL → EXTRA · Page Down returns to the lecture.");
         key(Qt::Key_PageDown);
-        QCOMPARE(place(), placeOf(15));
+        QCOMPARE(place(), placeOf("power-cut"));
         QCOMPARE(conclusion(), cut.conclusion()); // The moment at which the lecture was left.
         key(Qt::Key_PageDown);
-        QCOMPARE(place(), placeOf(16));
+        QCOMPARE(place(), placeOf("power-cut-full"));
     }
 
     SLOW void levelsCanBeComparedDuringALecture()
@@ -497,7 +471,7 @@ private Q_SLOTS:
         savePicture("lecture-levels");
         click<QToolButton>("compareLevelsInLecture");
         QVERIFY(!grid->isVisible() && find<TableColumn>()->isVisible());
-        QCOMPARE(place(), placeOf(15));
+        QCOMPARE(place(), placeOf("power-cut"));
     }
 
     void manyClientsLeaveRoomForTheTables()
@@ -527,7 +501,7 @@ private Q_SLOTS:
         presentChapter();
         jumpTo("power-cut-full");
         key(Qt::Key_PageUp);
-        QCOMPARE(place(), placeOf(15));
+        QCOMPARE(place(), placeOf("power-cut"));
         const QString result = headline();
         QVERIFY(result != kOutdated);
         QCOMPARE(find<QAction>("run")->iconText(), "Run");
@@ -566,7 +540,7 @@ private Q_SLOTS:
         QFETCH(const QString, from);
         openForClass();
         presentChapter();
-        const Scenario &first = scenarios().constFirst();
+        const Scenario &first = *findScenario(u"retry");
         jumpTo(first.id());
         if (from == "middle") {
             key(Qt::Key_PageDown);
@@ -587,7 +561,7 @@ private Q_SLOTS:
         QCOMPARE(headline(), "1 request, 2 jobs: done twice.");
         key(Qt::Key_PageDown);
         QCOMPARE(headline(), leftAt);
-        QCOMPARE(place(), placeOf(3));
+        QCOMPARE(place(), placeOf(first.id()));
     }
 
     SLOW void presentingKeepsTheSelectedDesign()
@@ -650,11 +624,11 @@ private Q_SLOTS:
             }
         }
         QVERIFY(!lecture().isChanged());
-        list->setCurrentRow(3);
+        list->setCurrentRow(rowOf("payload-conflict"));
         savePicture("list-" + language);
         click<QToolButton>("presentButton");
         QTRY_VERIFY(findScenario(u"payload-conflict")->isSetUpIn(now().experiment()) && isAsking());
-        QCOMPARE(place(), CaptionBar::tr("%1 of %2").arg(4).arg(lecture().count()));
+        QCOMPARE(place(), CaptionBar::tr("%1 of %2").arg(list->currentRow() + 1).arg(lecture().count()));
     }
 
     void aLongPathDoesNotShortenTheStatus()

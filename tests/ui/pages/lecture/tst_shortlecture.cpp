@@ -1,10 +1,9 @@
 #include "export/lecture/slide.h"
 #include "export/lecturepages.h"
+#include "export/textprobe.h"
 #include "pages/lecture/presenting/presentation.h"
 #include "support/samplelecture.h"
 #include "ui/window/presentingtest.h"
-
-#include <QPainter>
 
 using namespace retrylab;
 
@@ -129,16 +128,17 @@ private Q_SLOTS:
 
     void printedVotesLookTheSameToo()
     {
-        QList<QImage> pages;
-        QSet<QString> descriptions;
+        QSet<QString> pages, descriptions;
         for (const SavedRun &slide : openingSlides(false)) {
-            QImage &page = pages.emplaceBack(1280, 720, QImage::Format_RGB32);
-            page.fill(Qt::white);
-            QPainter painter(&page);
-            slidePages({slide, 1, 3, false}, Scheme::Light).constFirst()(painter);
+            const auto page = TextProbe::of({1280, 720}, slidePages({slide, 1, 3, false}, Scheme::Light).constFirst());
+            QString words;
+            for (const TextProbe::Word &word : page->words())
+                words += word.text + u' ';
+            QVERIFY(words.contains("request-7") && words.contains("retry?"));
+            pages << words;
             descriptions << alternativeTextOf(slide, NotesFigure::Question);
         }
-        QCOMPARE(pages.count(pages.constFirst()), 3);
+        QCOMPARE(pages.size(), 1);
         QCOMPARE(descriptions.size(), 1);
     }
 
