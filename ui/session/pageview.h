@@ -35,8 +35,10 @@ public:
     virtual void start() {}
     /// What start() does, which determines the label of the toolbar's button.
     virtual StartAction startAction() const { return StartAction::Run; }
-    /// The page's settings, which a presentation hides on a narrow screen.
-    virtual QWidget *choices() const { return nullptr; }
+    /// What a presentation shows in place of the page, if anything.
+    virtual std::optional<SavedRun> presentedSlide() const { return std::nullopt; }
+    /// A new row of fields for that slide, which the caller owns.
+    virtual QWidget *makeSlideSettings() { return nullptr; }
     virtual ToolbarPlace toolbarPlace() const { return ToolbarPlace::Top; }
     /// Where the page wants the run controls. With null, they are beside the tabs.
     virtual QBoxLayout *runControlsPlace() const { return nullptr; }
@@ -68,6 +70,7 @@ public:
 Q_SIGNALS:
     void startActionChanged();
     void toolbarPlaceChanged();
+    void presentedSlideChanged();
     void failed(const retrylab::Error &error);
     /// Asks to replay the experiment step by step on the lab page.
     void replayRequested(const retrylab::Experiment &experiment);

@@ -20,6 +20,8 @@ struct ShownCommit
     int outcome = -1; ///< The one whose disk state is drawn, if any.
     Outcomes outcomes = Outcomes::OfEveryCut;
     bool listsOperations = false; ///< Instead of steps.
+    /// While the commit plays up to `cut`, the one of its cuts that it has reached. The power is still on.
+    std::optional<int> moment = {};
 
     /// The picture of a slide.
     static ShownCommit at(const std::shared_ptr<const CommitAnalysis> &analysis, const CommitCut &stored)

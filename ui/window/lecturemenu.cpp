@@ -3,6 +3,7 @@
 #include "export/lecture/chapterlecture.h"
 #include "export/lecturepages.h"
 #include "pages/lecture/document/lecturedocument.h"
+#include "window/files/labfiles.h"
 #include "window/files/lecturefile.h"
 #include "window/files/runfiles.h"
 
@@ -20,15 +21,22 @@ LectureMenu::LectureMenu(QWidget *window, RunFiles &files, QString workerProgram
 {
     m_presentSupplied = addEntry(*this, u"presentChapter"_s, QT_TR_NOOP("Present the supplied lecture"),
                                  QT_TR_NOOP("A question, a prediction and a live run for each topic"),
-                                 [this] { openSupplied(true); });
-    m_openSupplied = addEntry(*this, u"editChapter"_s, QT_TR_NOOP("Open the supplied lecture"),
-                              QT_TR_NOOP("Edit or export a copy of it on the Lecture page"), [this] { openSupplied(false); });
+                                 [this] { prepareSupplied(Use::Present); });
+    m_presentShort = addEntry(*this, u"presentShortChapter"_s, QT_TR_NOOP("Present the 20-minute lecture"),
+                              QT_TR_NOOP("The supplied lecture without its optional slides"),
+                              [this] { prepareSupplied(Use::PresentShort); });
     addSeparator();
     addEntry(*this, u"addToLecture"_s, QT_TR_NOOP("Add to lecture"),
              QT_TR_NOOP("Add the finished run to the open lecture, or start a new lecture with it"),
              [this] { Q_EMIT addWanted(); })
         ->setShortcut(Qt::CTRL | Qt::Key_L);
     // The Lecture page offers the following.
+    m_openSupplied = makeAction(u"editChapter"_s, QT_TR_NOOP("Open the supplied lecture"),
+                                QT_TR_NOOP("Edit or export a copy of it on the Lecture page"),
+                                [this] { prepareSupplied(Use::Edit); });
+    m_resume = makeAction(u"resumeChapter"_s, QT_TR_NOOP("Resume the supplied lecture"),
+                          QT_TR_NOOP("Present it again from the slide where you left it"), [this] { Q_EMIT resumeWanted(); });
+    m_resume->setEnabled(false);
     m_new = makeAction(u"newLecture"_s, QT_TR_NOOP("New lecture"), QT_TR_NOOP("Start a lecture with a title slide"),
                        [this] { Q_EMIT newWanted(); });
     m_open = makeAction(u"openLecture"_s, QT_TR_NOOP("Open a lecture…"), QT_TR_NOOP("Open a file on the Lecture page"),
@@ -86,10 +94,13 @@ LectureView::Services LectureMenu::pageServices() const
             .openFile = m_open,
             .openSupplied = m_openSupplied,
             .presentSupplied = m_presentSupplied,
+            .presentShort = m_presentShort,
+            .resumeSupplied = m_resume,
             .save = m_files.saveLectureAction(),
             .saveAs = m_saveAs,
             .close = m_close,
             .exports = m_export,
+            .recentFiles = LabFiles::recentLectures,
             .renderer = slidePages,
             .figureOf = [](const SavedRun &slide) { return figureContentOf(slide); }};
 }
@@ -104,17 +115,17 @@ void LectureMenu::retranslate()
     m_close->setEnabled(isOpen);
 }
 
-void LectureMenu::openSupplied(bool presents)
+void LectureMenu::prepareSupplied(Use use)
 {
     if (!m_runner)
         m_runner = std::make_unique<ScratchRunner>(m_workerProgram, [this](const Error &error) { Q_EMIT m_files.failed(error); });
     Q_EMIT m_files.hintWanted(tr("Preparing the lecture…"));
-    const auto deliver = [this, presents](const Result<QList<SavedRun>> &runs) {
+    const auto deliver = [this, use](const Result<QList<SavedRun>> &runs) {
         m_runner->stop();
         if (!runs)
             return Q_EMIT m_files.failed(runs.error());
         Q_EMIT m_files.hintWanted({});
-        m_files.lecture().closeThen([this, presents, runs = *runs] { Q_EMIT suppliedReady(runs, presents); });
+        Q_EMIT suppliedReady(*runs, use);
     };
     m_runner->start([deliver](const QString &folder, WorkerPool &pool, const BackgroundTask::Context &context) {
         return recordChapterLecture(folder, pool, [deliver, context](const Result<QList<SavedRun>> &runs) {

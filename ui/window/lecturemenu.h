@@ -15,16 +15,20 @@ class LectureMenu : public QMenu
 {
     Q_OBJECT
 public:
+    enum class Use { Edit, Present, PresentShort }; ///< Of the supplied lecture.
+
     LectureMenu(QWidget *window, RunFiles &files, QString workerProgram);
 
-    /// Runs the supplied lecture's examples in the background, closes the open lecture, and then emits suppliedReady().
-    void openSupplied(bool presents);
+    /// Runs the supplied lecture's examples in the background, and then emits suppliedReady().
+    void prepareSupplied(Use use);
+    void offerToResume() { m_resume->setEnabled(true); }
     QMenu *exportMenu() const { return m_export; }
     LectureView::Services pageServices() const;
     void retranslate();
 
 Q_SIGNALS:
-    void suppliedReady(const QList<retrylab::SavedRun> &slides, bool presents);
+    void suppliedReady(const QList<retrylab::SavedRun> &slides, retrylab::LectureMenu::Use use);
+    void resumeWanted();
     void newWanted();
     void fileWanted();
     void addWanted();
@@ -40,7 +44,7 @@ private:
     QString m_workerProgram;
     Actions m_actions;
     QMenu *m_export;
-    QAction *m_presentSupplied, *m_openSupplied, *m_new, *m_open, *m_saveAs, *m_close;
+    QAction *m_presentSupplied, *m_presentShort, *m_resume, *m_openSupplied, *m_new, *m_open, *m_saveAs, *m_close;
     std::unique_ptr<ScratchRunner> m_runner; ///< Created on first use, because it has a thread.
 };
 

@@ -1,6 +1,7 @@
 #include "window/lectureworkflow.h"
 
 #include "pages/lab/bars/savedrunbar.h"
+#include "pages/lab/presentation/captionbar.h"
 #include "pages/lecture/document/lecturedocument.h"
 #include "pages/lecture/presenting/guaranteeprefetcher.h"
 #include "pages/lecture/presenting/presentation.h"
@@ -8,8 +9,8 @@
 #include "window/files/lecturefile.h"
 #include "window/lecturemenu.h"
 #include "window/messagebar.h"
-#include "window/pagerouter.h"
 #include "window/pages.h"
+#include "window/pageslide.h"
 
 #include <QFileInfo>
 
@@ -28,8 +29,9 @@ LectureWorkflow::LectureWorkflow(PageRouter &router, RunFiles &files, LectureMen
         return page;
     });
     connect(&router, &PageRouter::addToLectureWanted, this, &LectureWorkflow::addShownRun);
+    connect(&router, &PageRouter::labChosen, this, &LectureWorkflow::turnToLab);
     connect(&router, &PageRouter::labCreated, this, [this](LabView *lab) {
-        connect(lab, &LabView::suppliedLectureWanted, this, [this] { m_menu.openSupplied(true); });
+        connect(lab, &LabView::suppliedLectureWanted, this, [this] { m_menu.prepareSupplied(LectureMenu::Use::Present); });
         connect(lab, &LabView::savedRunsEditWanted, this, [this] { editFile(m_savedRuns); });
     });
     connect(&m_document, &LectureDocument::replaced, this, &LectureWorkflow::noteReplaced);
@@ -42,19 +44,23 @@ LectureWorkflow::LectureWorkflow(PageRouter &router, RunFiles &files, LectureMen
             m_router.lecture().focusTitle();
         });
     });
-    connect(&menu, &LectureMenu::suppliedReady, this, [this](const QList<SavedRun> &slides, bool presents) {
-        if (presents)
-            m_document.open(slides);
-        else
-            showLecture({slides, {}, {}});
-        m_document.setName(lectureTitle(slides));
-        if (presents)
-            presentLecture(false);
+    connect(&menu, &LectureMenu::resumeWanted, this, [this] { presentSupplied(true); });
+    connect(&menu, &LectureMenu::suppliedReady, this, [this](const QList<SavedRun> &slides, LectureMenu::Use use) {
+        if (use == LectureMenu::Use::Edit) {
+            return m_files.lecture().closeThen([this, slides] {
+                showLecture({slides, {}, {}});
+                m_document.setName(lectureTitle(slides));
+            });
+        }
+        pausePresentation();
+        m_supplied = {slides, 0, use == LectureMenu::Use::PresentShort};
+        presentSupplied(false);
     });
 }
 
 LectureWorkflow::~LectureWorkflow()
 {
+    m_pageSlide.reset();
     if (m_presentation && m_presentation->isActive()) // The Lab outlives its driver.
         m_presentation->pause();
 }
@@ -67,6 +73,8 @@ void LectureWorkflow::connectPage(LectureView *page)
         m_router.showPage(PageRouter::Page::Lab);
         m_messages.hint(tr("Run an experiment or an example to its end, and then click “Add to lecture”."));
     });
+    connect(page, &LectureView::recentFileChosen, this,
+            [this](const QString &path) { m_files.load(path, [this](const RunFiles::Contents &file) { editFile(file); }); });
     connect(page, &LectureView::importWanted, this, [this] {
         m_files.choose(tr("Add slides from a file"),
                        [this](const RunFiles::Contents &file) { m_document.insert(m_document.currentRow() + 1, file.runs); });
@@ -76,15 +84,20 @@ void LectureWorkflow::connectPage(LectureView *page)
 void LectureWorkflow::noteReplaced()
 {
     if (m_presented == Presented::Lecture) {
-        pausePresentation();
+        m_presentation->pause();
         m_presented = Presented::Nothing;
         Q_EMIT projectorWanted(false);
     }
-    if (std::exchange(m_presentedRevision, -1) >= 0)
+    if (std::exchange(m_presentedRevision, -1) >= 0 && m_lastPresented == Presented::Lecture)
         m_presentation->discard();
+    prefetch(m_document.slides());
+}
+
+void LectureWorkflow::prefetch(const QList<SavedRun> &slides)
+{
     if (!m_prefetcher)
         m_prefetcher = std::make_unique<GuaranteePrefetcher>(m_workerProgram);
-    m_prefetcher->setSteps(m_document.slides());
+    m_prefetcher->setSteps(slides);
 }
 
 void LectureWorkflow::open(const RunFiles::Contents &file)
@@ -115,8 +128,10 @@ void LectureWorkflow::showLecture(const RunFiles::Contents &file, bool isSaved)
 
 void LectureWorkflow::addShownRun()
 {
-    const PageView *page = m_router.pages().current();
-    if (const std::optional<SavedRun> slide = page ? page->asSlide() : std::nullopt) {
+    const PageView *page = m_pageSlide ? &m_pageSlide->page() : m_router.pages().current();
+    if (std::optional<SavedRun> slide = page ? page->asSlide() : std::nullopt) {
+        if (SlideOptions options = slideOptions(*slide); std::exchange(options.isOptional, false))
+            slide->options = options; // An example is optional only in the supplied lecture.
         m_document.insert(m_document.count(), {*slide});
         Q_EMIT statusWanted(tr("Added as slide %1. Edit it on the Lecture page.").arg(m_document.count()));
     } else if (!m_router.isLabShown()) {
@@ -157,56 +172,132 @@ bool LectureWorkflow::presentShownSlides()
         return true;
     }
     if (!m_router.isLabShown() || !m_router.lab().showsSavedRun())
-        return false;
+        return presentPage();
     const SavedRunBar &file = m_router.lab().savedRuns();
-    Q_EMIT projectorWanted(true);
-    m_presented = Presented::SavedRuns;
-    m_presentedRevision = -1;
+    beginPresenting(Presented::SavedRuns);
     presentation().start(file.runs(), file.currentRow());
     return true;
+}
+
+/// Shows the Lab in its projector mode. Returns whether that is still as it was when these slides were left.
+bool LectureWorkflow::beginPresenting(Presented presented)
+{
+    m_router.showPage(PageRouter::Page::Lab);
+    Q_EMIT projectorWanted(true);
+    m_presented = presented;
+    if (presented != Presented::Page)
+        m_interrupted = Presented::Nothing;
+    const bool isSame = std::exchange(m_lastPresented, presented) == presented;
+    if (!isSame || presented == Presented::Supplied)
+        m_router.lab().parts().layout.caption().setSkipsOptionalSteps(presented == Presented::Supplied && m_supplied.isShort);
+    return isSame && presentation().canResume();
 }
 
 void LectureWorkflow::presentLecture(bool mayResume)
 {
     if (!m_document.isOpen())
-        return m_menu.openSupplied(true);
+        return m_supplied.slides.isEmpty() ? m_menu.prepareSupplied(LectureMenu::Use::Present) : presentSupplied(mayResume);
     if (m_document.count() == 0)
         return m_messages.hint(tr("The lecture is empty, so there is nothing to present."));
-    m_router.showPage(PageRouter::Page::Lab);
-    Q_EMIT projectorWanted(true);
-    m_presented = Presented::Lecture;
+    const bool canResume = beginPresenting(Presented::Lecture);
     const bool isUnchanged = std::exchange(m_presentedRevision, m_document.revision()) == m_document.revision();
-    if (mayResume && isUnchanged && presentation().canResume() && presentation().row() == m_document.currentRow())
+    if (mayResume && canResume && isUnchanged && presentation().row() == m_document.currentRow())
         presentation().resume();
     else
         presentation().start(m_document.slides(), m_document.currentRow());
 }
 
+void LectureWorkflow::presentSupplied(bool mayResume)
+{
+    prefetch(m_supplied.slides);
+    m_menu.offerToResume();
+    if (beginPresenting(Presented::Supplied) && mayResume)
+        presentation().resume();
+    else
+        presentation().start(m_supplied.slides, m_supplied.row);
+}
+
+/// Returns false if the page that is shown has no slide.
+bool LectureWorkflow::presentPage()
+{
+    PageView *page = m_router.pages().current();
+    if (!page || !page->presentedSlide())
+        return false;
+    if (m_presented == Presented::Lecture || m_presented == Presented::Supplied)
+        m_interrupted = m_presented;
+    pausePresentation();
+    m_pageOfSlide = PageRouter::Page(m_router.pages().currentIndex());
+    beginPresenting(Presented::Page);
+    m_pageSlide = std::make_unique<PageSlide>(*page, m_router.lab(), presentation(), m_router.pages());
+    return true;
+}
+
+void LectureWorkflow::endPageSlide()
+{
+    m_pageSlide.reset();
+    if (presentsPage())
+        m_presented = Presented::Nothing;
+}
+
+void LectureWorkflow::followPage()
+{
+    if (m_router.isLabShown())
+        return;
+    endPageSlide(); // Now, because the new page is about to copy the Lab's settings.
+    const auto turn = [this] {
+        if (!m_router.lab().playback().isPresenting())
+            return;
+        if (m_router.isLectureShown())
+            turnToLecture();
+        else
+            presentPage();
+    };
+    QMetaObject::invokeMethod(this, turn, Qt::QueuedConnection);
+}
+
 void LectureWorkflow::turnToLecture()
 {
-    if (m_presented == Presented::Lecture)
+    if (m_presented == Presented::Lecture || m_presented == Presented::Supplied)
         m_router.showPage(PageRouter::Page::Lab);
+    else if (m_interrupted == Presented::Supplied)
+        presentSupplied(true);
     else if (m_document.count() > 0)
         presentLecture(true);
 }
 
+void LectureWorkflow::turnToLab()
+{
+    endPageSlide();
+    if (m_interrupted != Presented::Nothing)
+        turnToLecture();
+}
+
 void LectureWorkflow::pausePresentation()
 {
-    if (m_presented != Presented::Nothing)
-        m_presentation->pause();
+    if (presentsPage())
+        return m_pageSlide.reset();
+    if (m_presented == Presented::Nothing)
+        return;
+    m_presentation->pause();
+    if (m_presented == Presented::Lecture)
+        m_document.select(m_presentation->row());
+    if (m_presented != Presented::Supplied)
+        return;
+    m_supplied.row = m_presentation->row();
+    m_supplied.isShort = m_router.lab().parts().layout.caption().skipsOptionalSteps();
 }
 
 void LectureWorkflow::returnFromPresentation()
 {
     const Presented presented = std::exchange(m_presented, Presented::Nothing);
+    m_interrupted = Presented::Nothing;
+    if (presented == Presented::Page)
+        m_router.showPage(m_pageOfSlide);
     if (presented == Presented::SavedRuns && m_presentation->plannedRun())
         m_router.lab().savedRuns().pick(m_presentation->row());
-    if (presented != Presented::Lecture)
-        return;
-    m_document.select(m_presentation->row());
-    if (m_router.isLabShown())
+    if ((presented == Presented::Lecture || presented == Presented::Supplied) && m_router.isLabShown())
         m_router.showPage(PageRouter::Page::Lecture);
-    if (m_presentation->isBeforeAnswer())
+    if (presented == Presented::Lecture && m_presentation->isBeforeAnswer())
         m_router.lecture().hideAnswer();
 }
 

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "window/files/runfiles.h"
+#include "window/pagerouter.h"
 
 #include <memory>
 
@@ -10,7 +11,7 @@ class GuaranteePrefetcher;
 class LectureMenu;
 class LectureView;
 class MessageBar;
-class PageRouter;
+class PageSlide;
 class Presentation;
 class RunChangeBar;
 
@@ -27,10 +28,12 @@ public:
     /// Replaces the open lecture without asking.
     void showLecture(const RunFiles::Contents &file, bool isSaved = true);
 
-    /// Presents the lecture if its page is shown, or the saved runs that the Lab shows. Returns false if neither is.
+    /// Presents the lecture if its page is shown, the slide of another page, or the saved runs that the Lab shows. Returns false
+    /// if there is nothing of the kind.
     bool presentShownSlides();
-    /// Call when the user turns to the Lecture page during a presentation.
-    void turnToLecture();
+    /// Call when another page is shown during a presentation.
+    void followPage();
+    bool presentsPage() const { return m_presented == Presented::Page; }
     /// Call these around the end of the window's projector mode.
     void pausePresentation();
     void returnFromPresentation();
@@ -44,14 +47,21 @@ Q_SIGNALS:
     void statusWanted(const QString &text);
 
 private:
-    enum class Presented { Nothing, Lecture, SavedRuns };
+    enum class Presented { Nothing, Lecture, Supplied, SavedRuns, Page };
 
     void connectPage(LectureView *page);
     void noteReplaced();
     void editFile(const RunFiles::Contents &file);
     void addShownRun();
     void changeRun();
+    void prefetch(const QList<SavedRun> &slides);
+    bool beginPresenting(Presented presented);
     void presentLecture(bool mayResume);
+    void presentSupplied(bool mayResume);
+    bool presentPage();
+    void endPageSlide();
+    void turnToLecture();
+    void turnToLab();
 
     PageRouter &m_router;
     RunFiles &m_files;
@@ -63,8 +73,18 @@ private:
     std::unique_ptr<Presentation> m_presentation;
     std::unique_ptr<GuaranteePrefetcher> m_prefetcher;
     RunChangeBar *m_changeBar = nullptr;
-    Presented m_presented = Presented::Nothing;
-    int m_presentedRevision = -1; ///< Of the lecture, if that was presented last.
+    /// The supplied lecture is presented without being opened, so that the user's own lecture stays open.
+    struct
+    {
+        QList<SavedRun> slides;
+        int row = 0;
+        bool isShort = false;
+    } m_supplied;
+    std::unique_ptr<PageSlide> m_pageSlide;
+    PageRouter::Page m_pageOfSlide = PageRouter::Page::Lab;
+    Presented m_presented = Presented::Nothing, m_lastPresented = Presented::Nothing;
+    Presented m_interrupted = Presented::Nothing; ///< The lecture that the slide of a page has replaced.
+    int m_presentedRevision = -1;                 ///< Of the lecture.
 };
 
 } // namespace retrylab

@@ -223,8 +223,8 @@ void MainWindow::connectPages()
         showWhatIfButton();
         if (m_presenting)
             setFocus(); // Keeps the presenter's keys away from the fields until one is clicked.
-        if (m_presenting && m_router.isLectureShown())
-            QMetaObject::invokeMethod(m_workflow.get(), &LectureWorkflow::turnToLecture, Qt::QueuedConnection);
+        if (m_presenting)
+            m_workflow->followPage();
         updatePresentButton();
         updateStatus();
     });
@@ -586,8 +586,9 @@ void MainWindow::keyPressEvent(QKeyEvent *event)
 {
     const int key = m_presenting && !event->isAutoRepeat() ? event->key() : 0;
     const LabDriver *driver = key == Qt::Key_Space && m_router.isLabShown() ? view().playback().driver() : nullptr;
-    const bool isOnTextSlide = driver && driver->plannedRun() && driver->plannedRun()->events.isEmpty();
-    if (key == Qt::Key_Right || key == Qt::Key_Down || isOnTextSlide)
+    const bool hasNothingToRun = driver && driver->plannedRun() &&
+                                 (driver->plannedRun()->events.isEmpty() || m_workflow->presentsPage());
+    if (key == Qt::Key_Right || key == Qt::Key_Down || hasNothingToRun)
         m_controls->turnPage(1);
     else if (event->key() == Qt::Key_F5 && m_router.isLectureShown()) // With Shift.
         m_router.lecture().start();

@@ -71,8 +71,11 @@ void PageRouter::addTabs()
     for (int index = 0; index <= int(Page::Lecture); ++index) {
         const auto page = Page(index);
         const Tab tab = tabOf(page);
-        m_pageActions << m_actions.add(Qt::CTRL | Qt::Key(Qt::Key_1 + index), tab.name, tab.tip,
-                                       [this, page] { showPage(page); });
+        m_pageActions << m_actions.add(Qt::CTRL | Qt::Key(Qt::Key_1 + index), tab.name, tab.tip, [this, page] {
+            showPage(page);
+            if (page == Page::Lab)
+                Q_EMIT labChosen();
+        });
         m_pages->add(m_pageActions.constLast(), [this, page, make = tab.makePage] {
             PageView *view = (this->*make)();
             connect(view, &PageView::failed, &m_messages, &MessageBar::show);

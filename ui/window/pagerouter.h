@@ -66,6 +66,8 @@ Q_SIGNALS:
     void labCreated(retrylab::LabView *lab);
     void lessonsCreated(retrylab::LessonsView *lessons);
     void pageShown(retrylab::PageView *page);
+    /// The user has used the Lab's key or menu entry, even if its page was already shown.
+    void labChosen();
     void addToLectureWanted();
     void manualWanted(const QString &link);
 

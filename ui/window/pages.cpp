@@ -5,7 +5,6 @@
 
 #include <QAction>
 #include <QCoreApplication>
-#include <QEvent>
 #include <QGridLayout>
 #include <QKeyEvent>
 #include <QScopedValueRollback>
@@ -130,14 +129,14 @@ void Pages::turnTo(int page)
     m_tabs->setCurrentIndex(page);
 }
 
-PageView *Pages::current() const
+int Pages::currentIndex() const
 {
-    return pageIn(m_stack->currentWidget());
+    return m_tabs->currentIndex();
 }
 
-PageView *Pages::pageIn(const QWidget *area)
+PageView *Pages::current() const
 {
-    const auto *scrolling = qobject_cast<const QScrollArea *>(area);
+    const auto *scrolling = qobject_cast<const QScrollArea *>(m_stack->currentWidget());
     return scrolling ? qobject_cast<PageView *>(scrolling->widget()) : nullptr;
 }
 
@@ -149,7 +148,6 @@ void Pages::setPresenting(bool presenting)
     m_header->setContentsMargins(presenting ? kPageMargin : 2, 3, kPageMargin, 2);
     placeMessages();
     placeToolbar();
-    makeRoom();
 }
 
 void Pages::placeMessages()
@@ -178,7 +176,7 @@ void Pages::placeToolbar()
         m_header->insertWidget(m_header->indexOf(m_otherTools), m_runControls);
     m_runControls->show(); // Another parent has hidden it.
     m_otherTools->setVisible(!m_presenting);
-    QWidget *tools = current() && !m_presenting ? current()->tools() : nullptr;
+    QWidget *tools = current() ? current()->tools() : nullptr;
     if (tools == m_pageTools)
         return;
     if (m_pageTools)
@@ -188,29 +186,6 @@ void Pages::placeToolbar()
         m_header->insertWidget(m_header->indexOf(m_otherTools), tools);
     if (tools)
         tools->show();
-}
-
-void Pages::makeRoom()
-{
-    constexpr int kWide = 56; // In lines of text, so that it holds for letters of every size.
-    for (const Page &page : std::as_const(m_pages)) {
-        const PageView *view = pageIn(page.area);
-        if (QWidget *choices = view ? view->choices() : nullptr)
-            choices->setVisible(!m_presenting || width() >= kWide * fontMetrics().height());
-    }
-}
-
-void Pages::resizeEvent(QResizeEvent *event)
-{
-    QWidget::resizeEvent(event);
-    makeRoom();
-}
-
-void Pages::changeEvent(QEvent *event)
-{
-    QWidget::changeEvent(event);
-    if (event->type() == QEvent::FontChange)
-        makeRoom();
 }
 
 /// Each page scrolls where it finds too little room: with large text on a small screen the window must not outgrow it.
@@ -228,7 +203,6 @@ void Pages::need(int page)
     m_pages[page].area = area;
     m_stack->addWidget(area);
     placeToolbar();
-    makeRoom();
 }
 
 void Pages::retranslate()

@@ -29,9 +29,10 @@ public:
     /// Its tab is the chosen one from the start; the page is made when it is needed.
     void beginWith(int page);
     void turnTo(int page);
+    int currentIndex() const;
     /// What add() made for the page that is shown.
     PageView *current() const;
-    /// An audience sees no tabs, and on a narrow screen no fields either: what is shown has their place.
+    /// An audience sees no tabs.
     void setPresenting(bool presenting);
     /// Places the run controls beside the tabs, unless a page has a place for them. The other tools follow, except in a presentation.
     void addTools(QWidget *runControls, QWidget *others);
@@ -42,16 +43,10 @@ public:
 Q_SIGNALS:
     void turned(int page);
 
-protected:
-    void resizeEvent(QResizeEvent *event) override;
-    void changeEvent(QEvent *event) override;
-
 private:
     void showName();
-    void makeRoom();
     void placeToolbar();
     void placeMessages();
-    static PageView *pageIn(const QWidget *area);
 
     struct Page
     {

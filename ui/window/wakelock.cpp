@@ -54,10 +54,14 @@ private:
     /// Blocks while it connects.
     void send(const QString &address, const QString &reason) const
     {
-        const QString service = u"org.freedesktop.ScreenSaver"_s;
-        QDBusMessage call = QDBusMessage::createMethodCall(service, u"/org/freedesktop/ScreenSaver"_s, service, u"Inhibit"_s);
-        call.setAutoStartService(false);
-        QDBusConnection::connectToBus(address, m_connection).send(call << u"Retry Lab"_s << reason);
+        const QDBusConnection bus = QDBusConnection::connectToBus(address, m_connection);
+        // The screen savers of MATE and Xfce have the same method under their own names.
+        for (const QString &owner : {u"freedesktop"_s, u"mate"_s, u"xfce"_s}) {
+            const QString service = u"org.%1.ScreenSaver"_s.arg(owner), path = u"/org/%1/ScreenSaver"_s.arg(owner);
+            QDBusMessage call = QDBusMessage::createMethodCall(service, path, service, u"Inhibit"_s);
+            call.setAutoStartService(false);
+            bus.send(call << u"Retry Lab"_s << reason);
+        }
     }
 
     QString m_connection = QUuid::createUuid().toString();
@@ -65,15 +69,39 @@ private:
 
 #elif defined(Q_OS_WIN)
 
-/// The execution state belongs to the calling thread, which is the GUI thread.
+/// Unlike SetThreadExecutionState(), a power request for the display also keeps the screen saver and the lock screen off.
 class WakeLock::Request
 {
 public:
-    Request() { SetThreadExecutionState(ES_CONTINUOUS | ES_DISPLAY_REQUIRED | ES_SYSTEM_REQUIRED); }
-    ~Request() { SetThreadExecutionState(ES_CONTINUOUS); }
+    Request()
+    {
+        std::wstring reason = tr("Presenting").toStdWString();
+        REASON_CONTEXT context{};
+        context.Version = POWER_REQUEST_CONTEXT_VERSION;
+        context.Flags = POWER_REQUEST_CONTEXT_SIMPLE_STRING;
+        context.Reason.SimpleReasonString = reason.data();
+        m_handle = PowerCreateRequest(&context);
+        if (m_handle == INVALID_HANDLE_VALUE)
+            return;
+        for (const POWER_REQUEST_TYPE type : kTypes)
+            PowerSetRequest(m_handle, type);
+    }
+    ~Request()
+    {
+        if (m_handle == INVALID_HANDLE_VALUE)
+            return;
+        for (const POWER_REQUEST_TYPE type : kTypes)
+            PowerClearRequest(m_handle, type);
+        CloseHandle(m_handle);
+    }
     Q_DISABLE_COPY_MOVE(Request)
 
     static std::shared_ptr<Request> start() { return std::make_shared<Request>(); }
+
+private:
+    static constexpr POWER_REQUEST_TYPE kTypes[] = {PowerRequestDisplayRequired, PowerRequestSystemRequired};
+
+    HANDLE m_handle = INVALID_HANDLE_VALUE;
 };
 
 #else

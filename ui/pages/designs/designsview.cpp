@@ -1,9 +1,11 @@
 #include "pages/designs/designsview.h"
 
+#include "guarantees/guaranteetext.h"
 #include "pages/designs/designcolumn.h"
 #include "pages/designs/designoptions.h"
 #include "pages/designs/designshelf.h"
 #include "pages/designs/designtable.h"
+#include "views/durability/filesettingsfield.h"
 #include "widgets/pagecolumns.h"
 
 #include <QHBoxLayout>
@@ -51,9 +53,26 @@ void DesignsView::start()
         Q_EMIT designChosen(Design(m_shelf.current()), m_table->selectedSettings());
 }
 
-QWidget *DesignsView::choices() const
+/// The table of the supplied lecture. With other settings, it names those instead of the lecture's conclusion.
+std::optional<SavedRun> DesignsView::presentedSlide() const
 {
-    return m_column;
+    const bool isChanged = m_slideSettings != chapterTable().settings;
+    return SavedRun{.recording = {},
+                    .words = isChanged ? guaranteeSettingsText(m_slideSettings) : QString(),
+                    .scenario = QStringLiteral("guarantees"),
+                    .guarantees = GuaranteeTable::withBothReceivers(chapterDesigns(), m_slideSettings)};
+}
+
+QWidget *DesignsView::makeSlideSettings()
+{
+    m_slideSettings = chapterTable().settings;
+    auto *field = new FileSettingsField(Qt::Horizontal);
+    field->setSettings({m_slideSettings.journal, m_slideSettings.synchronous});
+    connect(field, &FileSettingsField::picked, this, [this](const FileSettings &file) {
+        m_slideSettings = {file.journal, file.synchronous};
+        Q_EMIT presentedSlideChanged();
+    });
+    return field;
 }
 
 FigureContent DesignsView::figureContent() const

@@ -23,7 +23,8 @@ public:
     void follow(const Experiment &shown, const Experiment &own) override;
     void start() override;
     StartAction startAction() const override { return StartAction::OnPage; }
-    QWidget *choices() const override;
+    std::optional<SavedRun> presentedSlide() const override;
+    QWidget *makeSlideSettings() override;
     FigureContent figureContent() const override;
     QList<std::pair<QString, Sheet>> sheets() const override;
 
@@ -35,6 +36,7 @@ private:
     DesignColumn *m_column;
     DesignTable *m_table;
     std::optional<Experiment> m_followed; ///< The user's own lab settings at the last follow().
+    GuaranteeSettings m_slideSettings;
 };
 
 } // namespace retrylab

@@ -1,8 +1,8 @@
 #include "pages/durability/commitcolumn.h"
 
 #include "views/durability/commitviewer.h"
+#include "views/durability/filesettingsfield.h"
 #include "widgets/card.h"
-#include "widgets/segmentedcontrol.h"
 #include "widgets/style.h"
 #include "widgets/textwidgets.h"
 
@@ -12,7 +12,6 @@
 #include <QScrollBar>
 
 #include <algorithm>
-#include <array>
 
 using namespace Qt::StringLiterals;
 
@@ -20,17 +19,14 @@ namespace retrylab {
 
 namespace {
 
-constexpr std::array kJournalSegments{Journal::Delete, Journal::Wal, Journal::Truncate, Journal::Persist};
 constexpr int kCommitColumnWidth = 285, kLeastCommitColumnWidth = 255; ///< In pixels, with a font of 12 pixels.
 constexpr int kPlayedStepMs = 1200, kPlayedOperationMs = 500;
 
 } // namespace
 
 CommitColumn::CommitColumn(CommitViewer &viewer)
-    : m_viewer(viewer), m_stepsTitle(new SectionTitle), m_walNote(new NoteLabel),
-      m_journal(new SegmentedControl("commitJournal", int(kJournalSegments.size()))),
-      m_level(new SegmentedControl("commitLevel", int(allSynchronous().size()))), m_scroll(new QScrollArea),
-      m_operations(new LinkButton("singleOperations")), m_play(new QPushButton)
+    : m_viewer(viewer), m_stepsTitle(new SectionTitle), m_walNote(new NoteLabel), m_settings(new FileSettingsField(Qt::Vertical)),
+      m_scroll(new QScrollArea), m_operations(new LinkButton("singleOperations")), m_play(new QPushButton)
 {
     setSizePolicy(QSizePolicy::Maximum, QSizePolicy::Preferred);
     m_scroll->setWidget(viewer.steps());
@@ -49,17 +45,8 @@ CommitColumn::CommitColumn(CommitViewer &viewer)
     auto *column = new QVBoxLayout(this);
     column->setContentsMargins(kPageMargin, kPageMargin - 2, kPageMargin, kPageMargin);
     column->setSpacing(3);
-    for (const auto &[name, control] : {std::pair(u"journal_mode"_s, m_journal), std::pair(u"synchronous"_s, m_level)}) {
-        auto *title = new SectionTitle;
-        title->setText(name);
-        control->setAccessibleName(name);
-        column->addWidget(title);
-        column->addWidget(control);
-        column->addSpacing(kPageMargin - 3);
-        connect(control, &SegmentedControl::picked, this, [this] {
-            Q_EMIT settingsPicked({kJournalSegments.at(std::size_t(m_journal->current())), allSynchronous()[m_level->current()]});
-        });
-    }
+    column->addWidget(m_settings);
+    column->addSpacing(kPageMargin - 3);
     column->addWidget(m_stepsTitle);
     column->addWidget(m_scroll, 1);
     column->addWidget(m_walNote);
@@ -67,14 +54,15 @@ CommitColumn::CommitColumn(CommitViewer &viewer)
     column->addWidget(m_play);
 
     connect(m_operations, &QToolButton::toggled, &viewer, &CommitViewer::setListsOperations);
-    connect(m_operations, &QToolButton::toggled, this, &CommitColumn::retranslate);
+    connect(m_operations, &QToolButton::toggled, this, &CommitColumn::stopPlaying);
+    connect(m_settings, &FileSettingsField::picked, this, &CommitColumn::settingsPicked);
     connect(m_play, &QPushButton::clicked, this, &CommitColumn::togglePlaying);
     connect(viewer.steps(), &CommitStepList::cutPicked, this, &CommitColumn::stopPlaying);
-    connect(viewer.outcomes(), &OutcomeCards::picked, this, &CommitColumn::stopPlaying);
+    connect(&viewer, &CommitViewer::changed, this, &CommitColumn::retranslate);
     connect(&viewer, &CommitViewer::changed, this, &CommitColumn::revealCut, Qt::QueuedConnection); // After the list's layout.
     connect(m_scroll->verticalScrollBar(), &QScrollBar::rangeChanged, this, &CommitColumn::revealCut, Qt::QueuedConnection);
     m_player.callOnTimeout(this, [this] {
-        if (!m_viewer.moveCut(1) || m_viewer.shown().cut == m_viewer.steps()->cuts().constLast())
+        if (!m_viewer.turnFrame(1) || !m_viewer.shown().moment)
             stopPlaying();
     });
     retranslate();
@@ -82,23 +70,23 @@ CommitColumn::CommitColumn(CommitViewer &viewer)
 
 void CommitColumn::setSettings(const FileSettings &settings)
 {
-    m_journal->setCurrent(int(std::ranges::find(kJournalSegments, settings.journal) - kJournalSegments.begin()));
-    m_level->setCurrent(int(allSynchronous().indexOf(settings.synchronous)));
+    m_settings->setSettings(settings);
+    m_isExtra = settings.synchronous == Synchronous::Extra;
     m_walNote->setVisible(settings.journal == Journal::Wal && settings.synchronous != Synchronous::Off);
     stopPlaying();
 }
 
 void CommitColumn::setOffersAllModes(bool offers)
 {
-    for (int index = 2; index < int(kJournalSegments.size()); ++index)
-        m_journal->segment(index)->setVisible(offers);
+    m_settings->setOffersAllModes(offers);
 }
 
 void CommitColumn::togglePlaying()
 {
     if (isPlaying() || !m_viewer.shown().analysis)
         return stopPlaying();
-    m_viewer.setCut(0);
+    if (!m_viewer.shown().moment)
+        m_viewer.rewind();
     m_player.start(m_viewer.shown().listsOperations ? kPlayedOperationMs : kPlayedStepMs);
     retranslate();
 }
@@ -117,20 +105,13 @@ void CommitColumn::revealCut()
 
 void CommitColumn::retranslate()
 {
-    for (int index = 0; index < int(kJournalSegments.size()); ++index) {
-        m_journal->setSegment(index, journalWord(kJournalSegments.at(std::size_t(index))),
-                              tr("PRAGMA journal_mode: how SQLite makes a commit atomic"));
-    }
-    for (int index = 0; index < allSynchronous().size(); ++index)
-        m_level->setSegment(index, synchronousWord(allSynchronous()[index]), tr("PRAGMA synchronous: when SQLite calls fsync"));
-    m_stepsTitle->setText(tr("Cut the power during a commit"));
+    m_stepsTitle->setText(m_viewer.shown().moment ? m_viewer.steps()->accessibleName() : tr("Cut the power during a commit"));
     const QString ofHeader = tr("Starting or restarting a WAL also syncs its header.");
-    const bool isExtra = m_level->current() == int(Synchronous::Extra);
-    m_walNote->setText(isExtra ? tr("In WAL mode, EXTRA is the same as FULL.") + u' ' + ofHeader : ofHeader);
+    m_walNote->setText(m_isExtra ? tr("In WAL mode, EXTRA is the same as FULL.") + u' ' + ofHeader : ofHeader);
     m_operations->setText(m_operations->isChecked() ? tr("Group the operations into steps") : tr("Show each file operation"));
     m_operations->setToolTip(tr("With single operations, the power can also be cut inside a step"));
     m_play->setText(isPlaying() ? tr("Pause") : tr("Play the commit"));
-    m_play->setToolTip(tr("Move the cut from the first step to the last"));
+    m_play->setToolTip(tr("Show the steps one by one, and then cut the power. Page Down shows one step."));
     m_play->setIcon(glyphIcon(isPlaying() ? Glyph::Pause : Glyph::Play));
     m_play->setFixedHeight(fontMetrics().height() * 9 / 4);
     QFont bold;
@@ -145,7 +126,7 @@ QSize CommitColumn::sizeHint() const
 
 QSize CommitColumn::minimumSizeHint() const
 {
-    const int needed = std::max(m_journal->sizeHint().width(), m_level->sizeHint().width()) + 2 * kPageMargin;
+    const int needed = m_settings->sizeHint().width() + 2 * kPageMargin;
     return {std::max(needed, kLeastCommitColumnWidth * fontInfo().pixelSize() / 12), layout()->minimumSize().height()};
 }
 

@@ -13,7 +13,7 @@ class QToolButton;
 namespace retrylab {
 
 class CommitViewer;
-class SegmentedControl;
+class FileSettingsField;
 
 /// The left column of the Durability page: the journal mode, the level, the steps of the commit, and the button that plays them.
 class CommitColumn : public QWidget
@@ -27,7 +27,7 @@ public:
     void setSettings(const FileSettings &settings);
     /// Whether TRUNCATE and PERSIST are offered too.
     void setOffersAllModes(bool offers);
-    /// Moves the cut from the top of the list to its end, or stops doing so.
+    /// Plays the commit up to its power cut, or pauses it.
     void togglePlaying();
     bool isPlaying() const { return m_player.isActive(); }
     void stopPlaying();
@@ -51,11 +51,12 @@ private:
 
     CommitViewer &m_viewer;
     QLabel *m_stepsTitle, *m_walNote;
-    SegmentedControl *m_journal, *m_level;
+    FileSettingsField *m_settings;
     QScrollArea *m_scroll;
     QToolButton *m_operations;
     QPushButton *m_play;
     QTimer m_player;
+    bool m_isExtra = false;
 };
 
 } // namespace retrylab

@@ -2,15 +2,18 @@
 
 #include "export/sheet/commitsheet.h"
 #include "export/sheet/powercutsheets.h"
+#include "narration/commitframes.h"
 #include "narration/committext.h"
 #include "pages/durability/commitcolumn.h"
 #include "pages/durability/safetycolumn.h"
+#include "views/durability/filesettingsfield.h"
 #include "views/explanation/headlinebar.h"
 #include "widgets/card.h"
 #include "widgets/pagecolumns.h"
 #include "widgets/textwidgets.h"
 
 #include <QDir>
+#include <QShortcut>
 
 #include <algorithm>
 #include <array>
@@ -74,8 +77,15 @@ DurabilityView::DurabilityView(const QString &workerProgram, const FileSettings 
     connect(m_openInLab, &QToolButton::clicked, this,
             [this] { Q_EMIT runRequested(shown().analysis->labExperiment(shown().cut)); });
     connect(m_addToLecture, &QToolButton::clicked, this, &PageView::addToLectureRequested);
+    createKeys();
     setSettings(settings);
     retranslate();
+}
+
+void DurabilityView::createKeys()
+{
+    for (const auto &[key, by] : {std::pair(Qt::Key_PageDown, 1), std::pair(Qt::Key_PageUp, -1)})
+        connect(new QShortcut(key, this), &QShortcut::activated, this, [this, by = by] { step(by); });
 }
 
 void DurabilityView::setSettings(const FileSettings &settings)
@@ -105,14 +115,20 @@ void DurabilityView::showWorstCut()
 void DurabilityView::showHeadline()
 {
     const auto &analysis = shown().analysis;
-    if (analysis)
+    const std::optional<int> moment = shown().moment;
+    if (analysis && moment)
+        m_headline->showHeadline(healthyFrame(*analysis, *moment).headline);
+    else if (analysis)
         m_headline->showHeadline(commitHeadline(*analysis, shown().cut));
     else if (const auto &error = m_source.error())
         m_headline->showHeadline(headlineOfProblem(*error));
     else
         m_headline->showHeadline({Headline::Kind::Progress, tr("Recording a commit…"), {}});
-    m_openInLab->setVisible(analysis != nullptr);
+    m_viewer.outcomes()->setVisible(!moment);
+    m_safety->setVisible(!moment); // Its grid would give the outcome away.
+    m_openInLab->setVisible(analysis && !moment);
     m_addToLecture->setEnabled(analysis != nullptr);
+    Q_EMIT presentedSlideChanged();
 }
 
 void DurabilityView::follow(const Experiment &shown, const Experiment &)
@@ -130,12 +146,23 @@ void DurabilityView::start()
 void DurabilityView::step(int by)
 {
     m_commit->stopPlaying();
-    m_viewer.moveCut(by);
+    if (!m_viewer.turnFrame(by) && by > 0 && shown().analysis)
+        m_viewer.rewind();
 }
 
-QWidget *DurabilityView::choices() const
+std::optional<SavedRun> DurabilityView::presentedSlide() const
 {
-    return m_right;
+    const Headline &state = m_headline->headline();
+    return asSlide().value_or(SavedRun{.recording = {}, .words = state.detail, .name = state.text});
+}
+
+QWidget *DurabilityView::makeSlideSettings()
+{
+    auto *field = new FileSettingsField(Qt::Horizontal);
+    field->setOffersAllModes(m_safety->showsAllModes());
+    field->setSettings(m_settings);
+    connect(field, &FileSettingsField::picked, this, &DurabilityView::setSettings);
+    return field;
 }
 
 QWidget *DurabilityView::tools() const
@@ -154,6 +181,7 @@ FigureContent DurabilityView::figureContent() const
 {
     FigureContent content;
     content.commit = shown();
+    content.commit.moment.reset();
     if (shown().analysis)
         content.title = commitHeadline(*shown().analysis, shown().cut).text;
     if (const QList<SettingResult> cells = m_safety->results();
@@ -176,7 +204,7 @@ QList<std::pair<QString, Sheet>> DurabilityView::sheets() const
 void DurabilityView::fitColumns()
 {
     m_right->setFixedWidth(std::max(m_right->minimumSizeHint().width(), width() * kSafetyColumnPercent / 100));
-    const int room = width() - m_commit->sizeHint().width() - (m_right->isHidden() ? 0 : m_right->width()) - 4 * kPageMargin;
+    const int room = width() - m_commit->sizeHint().width() - m_right->width() - 4 * kPageMargin;
     PageTilesView *tiles = m_viewer.tiles();
     tiles->setFont({});
     QFont large;

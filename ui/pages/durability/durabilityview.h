@@ -31,7 +31,8 @@ public:
     void start() override;
     StartAction startAction() const override { return StartAction::OnPage; }
     void step(int by) override;
-    QWidget *choices() const override;
+    std::optional<SavedRun> presentedSlide() const override;
+    QWidget *makeSlideSettings() override;
     QWidget *tools() const override;
     std::optional<SavedRun> asSlide() const override;
     FigureContent figureContent() const override;
@@ -50,6 +51,7 @@ protected:
 
 private:
     void requestAnalyses();
+    void createKeys();
     void showWorstCut();
     void showHeadline();
     void fitColumns();

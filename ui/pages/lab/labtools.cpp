@@ -34,6 +34,11 @@ void LabTools::setCanAdd(bool canAdd)
     m_add->setEnabled(canAdd);
 }
 
+void LabTools::setPresenting(bool presenting)
+{
+    m_add->setHidden(presenting);
+}
+
 void LabTools::retranslate()
 {
     m_examples->setText(tr("Examples"));

@@ -17,6 +17,8 @@ public:
     explicit LabTools(QWidget *parent);
 
     ScenarioMenu &examples() const { return *m_menu; }
+    /// A presentation offers only the examples.
+    void setPresenting(bool presenting);
     void setCanAdd(bool canAdd);
 
 Q_SIGNALS:

@@ -346,6 +346,7 @@ void LabView::setPresenting(bool presenting)
     m_toggles.setPresenting(presenting); // First, while the user's own panel is still open.
     m_playback.setPresenting(presenting);
     m_layout.setPresenting(presenting);
+    m_tools->setPresenting(presenting);
     if (SideBySide *pair = m_comparisons.view())
         pair->setPresenting(presenting);
     m_rehearsal.update();

@@ -2,6 +2,9 @@
 
 #include <QWidget>
 
+#include <functional>
+
+class QBoxLayout;
 class QLabel;
 class QPushButton;
 
@@ -15,19 +18,26 @@ public:
     /// Each button triggers one of these.
     struct Actions
     {
-        QAction *openSupplied, *presentSupplied, *startNew, *openFile;
+        QAction *openSupplied, *presentSupplied, *presentShort, *startNew, *openFile;
     };
 
-    explicit LectureOffer(const Actions &actions);
+    LectureOffer(const Actions &actions, std::function<QStringList()> recentFiles);
+
+Q_SIGNALS:
+    void recentFileChosen(const QString &path);
 
 protected:
     void changeEvent(QEvent *event) override;
+    void showEvent(QShowEvent *event) override;
 
 private:
+    void listRecentFiles();
     void retranslate();
 
+    std::function<QStringList()> m_recentFiles;
+    QBoxLayout *m_recent;
     QLabel *m_suppliedTitle, *m_suppliedText, *m_ownTitle, *m_ownText;
-    QPushButton *m_openSupplied, *m_presentSupplied, *m_new, *m_openFile;
+    QPushButton *m_openSupplied, *m_presentSupplied, *m_presentShort, *m_new, *m_openFile;
 };
 
 } // namespace retrylab

@@ -16,7 +16,9 @@ namespace retrylab {
 
 LectureView::LectureView(LectureDocument &document, const QString &workerProgram, const Services &services)
     : m_document(document), m_figureOf(services.figureOf),
-      m_offer(new LectureOffer({services.openSupplied, services.presentSupplied, services.startNew, services.openFile})),
+      m_offer(new LectureOffer(
+          {services.openSupplied, services.presentSupplied, services.presentShort, services.startNew, services.openFile},
+          services.recentFiles)),
       m_list(new ListColumn(document)), m_slide(new SlideColumn(document, workerProgram, services.renderer)),
       m_fields(new SlideFields(document, [this](int row) { return m_list->list().titleAt(row); })), m_editor(new QWidget),
       m_right(makeWhiteColumn(m_fields)), m_tools(new QWidget(this))
@@ -42,6 +44,7 @@ LectureView::LectureView(LectureDocument &document, const QString &workerProgram
             m_fields->setAnswerHidden(false);
         }
     });
+    connect(m_offer, &LectureOffer::recentFileChosen, this, &LectureView::recentFileChosen);
     connect(m_list, &ListColumn::textSlideAdded, this, &LectureView::focusTitle);
     connect(m_list, &ListColumn::labWanted, this, &LectureView::newRunWanted);
     connect(m_list, &ListColumn::importWanted, this, &LectureView::importWanted);
@@ -69,6 +72,10 @@ void LectureView::createTools(const Services &services)
     files->addActions({services.startNew, services.openFile, services.openSupplied});
     files->addSeparator();
     files->addActions({services.saveAs, services.close});
+    QToolButton *resume = addButton("resumeSuppliedLecture", nullptr);
+    resume->setDefaultAction(services.resumeSupplied);
+    resume->setVisible(resume->isEnabled());
+    connect(services.resumeSupplied, &QAction::enabledChanged, resume, &QWidget::setVisible);
     m_file = addButton("lectureFiles", files);
     m_save = addButton("saveLecture", nullptr);
     m_export = addButton("exportLecture", services.exports);

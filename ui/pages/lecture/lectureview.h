@@ -22,8 +22,9 @@ public:
     /// What the page needs from the window, which has the files and the exports.
     struct Services
     {
-        QAction *startNew, *openFile, *openSupplied, *presentSupplied, *save, *saveAs, *close;
+        QAction *startNew, *openFile, *openSupplied, *presentSupplied, *presentShort, *resumeSupplied, *save, *saveAs, *close;
         QMenu *exports;
+        std::function<QStringList()> recentFiles;
         SlidePreview::Renderer renderer;
         std::function<FigureContent(const SavedRun &)> figureOf;
     };
@@ -49,6 +50,7 @@ Q_SIGNALS:
     /// Asks to show the Lab, for the run of a new slide.
     void newRunWanted();
     void importWanted();
+    void recentFileChosen(const QString &path);
 
 protected:
     bool event(QEvent *event) override;

@@ -4,6 +4,7 @@
 #include "widgets/card.h"
 #include "widgets/segmentedcontrol.h"
 #include "widgets/textwidgets.h"
+#include "widgets/titledfield.h"
 
 #include <QEvent>
 #include <QLineEdit>
@@ -12,31 +13,28 @@
 
 namespace retrylab {
 
-RetentionColumn::RetentionColumn()
+RetentionColumn::RetentionColumn(Qt::Orientation orientation)
     : m_policyTitle(new SectionTitle), m_note(new NoteLabel), m_policy(new SegmentedControl("expiryPolicy", 2))
 {
     constexpr std::array names{"askAgainAt", "retryWindow", "keepPeriod"};
-    auto *column = new QVBoxLayout(this);
-    column->setContentsMargins(kPageMargin, kPageMargin - 2, kPageMargin, kPageMargin);
-    column->setSpacing(3);
-    const auto addRow = [column](QLabel *title, QWidget *field) {
-        column->addWidget(title);
-        column->addWidget(field);
-        column->addSpacing(kPageMargin - 3);
-    };
+    const bool isColumn = orientation == Qt::Vertical;
+    auto *fields = new QBoxLayout(isColumn ? QBoxLayout::TopToBottom : QBoxLayout::LeftToRight, this);
+    fields->setContentsMargins(isColumn ? QMargins(kPageMargin, kPageMargin - 2, kPageMargin, kPageMargin) : QMargins());
+    fields->setSpacing(kPageMargin);
     for (const Field field : {RetryField, WindowField, KeepField}) {
         auto *line = m_fields.at(field) = new QLineEdit;
         line->setObjectName(QString::fromLatin1(names.at(field)));
         m_titles.at(field) = new SectionTitle;
         m_titles.at(field)->setBuddy(line);
-        addRow(m_titles.at(field), line);
+        addTitledField(*fields, m_titles.at(field), line);
         connect(line, &QLineEdit::textChanged, this, &RetentionColumn::edited);
     }
-    addRow(m_policyTitle, m_policy);
+    addTitledField(*fields, m_policyTitle, m_policy);
     connect(m_policy, &SegmentedControl::picked, this, &RetentionColumn::edited);
     m_note->setWordWrap(true);
-    column->addWidget(m_note);
-    column->addStretch();
+    fields->addWidget(m_note);
+    m_note->setVisible(isColumn);
+    fields->addStretch();
     setSettings({});
     retranslate();
 }

@@ -19,7 +19,8 @@ class RetentionColumn : public QWidget
 {
     Q_OBJECT
 public:
-    RetentionColumn();
+    /// As a row, for a slide, it has no note.
+    explicit RetentionColumn(Qt::Orientation orientation);
 
     /// Nothing while a field has invalidText().
     std::optional<RetentionSettings> settings() const;

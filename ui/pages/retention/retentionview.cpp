@@ -23,10 +23,11 @@ using namespace Qt::StringLiterals;
 namespace retrylab {
 
 RetentionView::RetentionView(const QString &workerProgram)
-    : m_column(new RetentionColumn), m_headline(new HeadlineBar), m_band(new RetentionBand), m_left(new FieldColumn(m_column)),
-      m_right(makeWhiteColumn(new QWidget)), m_testedTitle(new SectionTitle), m_tested(new QLabel), m_testedNote(new NoteLabel),
-      m_replay(new LinkButton("replayRetention")), m_lesson(new LinkButton("retentionLesson")),
-      m_addToLecture(new QToolButton(this)), m_runner(workerProgram, [this](const Error &error) { finish(error); })
+    : m_column(new RetentionColumn(Qt::Vertical)), m_headline(new HeadlineBar), m_band(new RetentionBand),
+      m_left(new FieldColumn(m_column)), m_right(makeWhiteColumn(new QWidget)), m_testedTitle(new SectionTitle),
+      m_tested(new QLabel), m_testedNote(new NoteLabel), m_replay(new LinkButton("replayRetention")),
+      m_lesson(new LinkButton("retentionLesson")), m_addToLecture(new QToolButton(this)),
+      m_runner(workerProgram, [this](const Error &error) { finish(error); })
 {
     m_headline->setInColumn(true);
     m_tested->setObjectName(u"testedRetries"_s);
@@ -170,35 +171,49 @@ void RetentionView::showResult()
     retranslate();
 }
 
+bool RetentionView::hasVerdict() const
+{
+    return m_column->settings() == m_result.settings && !m_result.outcomes.isEmpty();
+}
+
 void RetentionView::showHeadline()
 {
     const RetentionSettings &settings = m_result.settings;
-    const bool isCurrent = m_column->settings() == settings, hasVerdict = isCurrent && !m_result.outcomes.isEmpty();
     if (const auto text = m_column->invalidText())
         m_headline->showHeadline({Headline::Kind::Ask, tr("“%1” is not a valid duration.").arg(text->left(20)),
                                   tr("Examples: 90s, 15m, 1h, 7d (maximum 100 years).")});
-    else if (hasVerdict)
+    else if (hasVerdict())
         m_headline->showHeadline(retentionHeadline(m_result));
-    else if (isCurrent && m_error)
+    else if (m_column->settings() == settings && m_error)
         m_headline->showHeadline(headlineOfProblem(*m_error));
     else
         m_headline->showHeadline({Headline::Kind::Progress, tr("Running the retries…"), {}});
     const bool canCover = !settings.periods.coversAllRetries() && settings.coveringSeconds() <= Retention::longestSeconds;
     const QString cover = tr("Keep records for %1").arg(durationText(settings.coveringSeconds() * 1000));
-    m_headline->setNextStep(hasVerdict && canCover ? cover : QString(),
+    m_headline->setNextStep(hasVerdict() && canCover ? cover : QString(),
                             tr("A record expires the moment it reaches its limit, so it must outlast the retry window"));
-    m_replay->setEnabled(hasVerdict);
-    m_addToLecture->setEnabled(hasVerdict);
+    m_replay->setEnabled(hasVerdict());
+    m_addToLecture->setEnabled(hasVerdict());
+    Q_EMIT presentedSlideChanged();
 }
 
-void RetentionView::step(int by)
+std::optional<SavedRun> RetentionView::presentedSlide() const
 {
-    m_band->moveBy(RetentionBand::Retry, by);
+    const Headline &state = m_headline->headline();
+    return hasVerdict() ? SavedRun{m_result.run} : SavedRun{.recording = {}, .words = state.detail, .name = state.text};
 }
 
-QWidget *RetentionView::choices() const
+QWidget *RetentionView::makeSlideSettings()
 {
-    return m_left;
+    auto *row = new RetentionColumn(Qt::Horizontal);
+    row->setSettings(m_wanted);
+    connect(row, &RetentionColumn::edited, this, [this, row] {
+        if (const auto settings = row->settings()) {
+            m_column->setSettings(*settings);
+            start();
+        }
+    });
+    return row;
 }
 
 QWidget *RetentionView::tools() const
@@ -248,16 +263,14 @@ void RetentionView::retranslate()
     showHeadline();
 }
 
-/// A presentation on a narrow screen has hidden the left column, and may have no room for the right one either.
 void RetentionView::fitColumns()
 {
     constexpr int leftPercent = 17, rightPercent = 28, usualRightLines = 21, leastRightLines = 14;
     const int em = fontMetrics().height(), whole = window()->width();
     m_left->setFixedWidth(std::max(m_left->minimumSizeHint().width(), whole * leftPercent / 100));
-    const int room = whole - (m_left->isHidden() ? 0 : m_left->width()) - (RetentionBand::minimumEms + 2) * em;
+    const int room = whole - m_left->width() - (RetentionBand::minimumEms + 2) * em;
     const int wanted = std::max(usualRightLines * em, whole * rightPercent / 100);
     m_right->setFixedWidth(std::max(leastRightLines * em, std::min(wanted, room)));
-    m_right->setHidden(m_left->isHidden() && room < leastRightLines * em);
 }
 
 bool RetentionView::event(QEvent *event)

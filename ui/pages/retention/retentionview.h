@@ -35,8 +35,8 @@ public:
 
     void start() override;
     StartAction startAction() const override { return StartAction::OnPage; }
-    void step(int by) override;
-    QWidget *choices() const override;
+    std::optional<SavedRun> presentedSlide() const override;
+    QWidget *makeSlideSettings() override;
     QWidget *tools() const override;
     FigureContent figureContent() const override;
     QList<std::pair<QString, Sheet>> sheets() const override;
@@ -50,6 +50,7 @@ private:
     void run();
     void finish(const Result<RetentionResult> &result);
     void showResult();
+    bool hasVerdict() const;
     void showHeadline();
     void fitColumns();
     void retranslate();

@@ -55,10 +55,10 @@ QSize CommitPicture::minimumSizeHint() const
 void CommitPicture::arrange()
 {
     const Places places = placesFor(width());
-    m_viewer.steps()->setGeometry(places.steps);
+    m_viewer.steps()->setGeometry(places.steps.intersected(rect()));
     m_viewer.tiles()->setGeometry(places.tiles);
     m_viewer.outcomes()->setGeometry(places.outcomes);
-    m_viewer.outcomes()->setVisible(m_viewer.outcomes()->itemCount() > 0);
+    m_viewer.outcomes()->setVisible(m_viewer.outcomes()->itemCount() > 0 && !m_viewer.shown().moment);
     updateGeometry();
 }
 

@@ -16,6 +16,8 @@ public:
     const CommitViewer &viewer() const { return m_viewer; }
     /// The least width at which the two files stand side by side too.
     int wideWidth() const;
+    /// Places the parts now, instead of with the next event.
+    void arrange();
 
     int heightForWidth(int width) const override;
     QSize minimumSizeHint() const override;
@@ -29,7 +31,6 @@ private:
         QRect steps, tiles, outcomes;
     };
     Places placesFor(int width) const;
-    void arrange();
     int gap() const { return fontMetrics().height(); }
 
     CommitViewer m_viewer{true};

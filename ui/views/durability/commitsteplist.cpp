@@ -25,9 +25,9 @@ void CommitStepList::setCommit(const ShownCommit &shown)
 void CommitStepList::addCut(StepList::Section &section, int cut)
 {
     using enum ShownCommit::Outcomes;
-    const bool isCurrent = cut == m_shown.cut;
+    const bool isCurrent = cut == m_shown.cut && !m_shown.moment;
     StepList::CutPoint point{int(section.steps.size()), tr("Power cut %1.").arg(commitCutLabel(*m_shown.analysis, cut))};
-    if (m_shown.outcomes == OfEveryCut || (m_shown.outcomes == OfThisCut && isCurrent)) {
+    if ((m_shown.outcomes == OfEveryCut && !m_shown.moment) || (m_shown.outcomes == OfThisCut && isCurrent)) {
         const Verdict worst = m_shown.analysis->cuts[cut].worst();
         //: It stands between fsyncs, and must not read as their count.
         const QString word = worst == Verdict::Once ? tr("done once") : verdictWord(worst);
@@ -35,6 +35,8 @@ void CommitStepList::addCut(StepList::Section &section, int cut)
         point.description += u' ' + tr("Worst outcome: %1.").arg(point.note.text);
     }
     point.mark = isCurrent ? StepList::CutPoint::Mark::Here : StepList::CutPoint::Mark::None;
+    if (const int step = point.stepsBefore - 1; cut == m_shown.moment && step >= 0)
+        section.boxes.append({step, step});
     section.cutPoints << point;
     m_cuts << cut;
 }
@@ -81,7 +83,7 @@ void CommitStepList::showList()
             addStep(list.sections.last(), step);
         }
     }
-    setList(list, int(m_cuts.indexOf(m_shown.cut)));
+    setList(list, int(m_cuts.indexOf(m_shown.moment.value_or(m_shown.cut))));
 }
 
 void CommitStepList::changeEvent(QEvent *event)

@@ -5,7 +5,8 @@
 
 namespace retrylab {
 
-/// The steps or the single file operations of a commit. Each cut point has its worst outcome as its note.
+/// The steps or the single file operations of a commit. Each cut point has its worst outcome as its note. While the
+/// commit plays, a box marks its current step instead.
 class CommitStepList : public StepListView
 {
     Q_OBJECT

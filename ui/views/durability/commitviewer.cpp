@@ -1,5 +1,9 @@
 #include "views/durability/commitviewer.h"
 
+#include "narration/commitframes.h"
+
+#include <algorithm>
+
 namespace retrylab {
 
 CommitViewer::CommitViewer(bool namesSettings)
@@ -25,22 +29,42 @@ void CommitViewer::setCut(int cut)
 {
     ShownCommit next = shown();
     next.cut = cut;
+    next.moment.reset();
     next.outcome = -1;
     show(next);
 }
 
-bool CommitViewer::moveCut(int by)
+void CommitViewer::showMoment(std::optional<int> moment)
 {
-    const int cut = m_steps->cuts().value(m_steps->currentItem() + by, -1);
-    if (cut >= 0)
-        setCut(cut);
-    return cut >= 0;
+    ShownCommit next = shown();
+    next.moment = moment;
+    next.outcome = -1;
+    show(next);
+}
+
+void CommitViewer::rewind()
+{
+    showMoment(0);
+}
+
+bool CommitViewer::turnFrame(int by)
+{
+    if (!shown().analysis)
+        return false;
+    const auto momentOf = [](const CommitFrame &frame) { return frame.isPowerCut ? std::nullopt : std::optional(frame.cut); };
+    const QList<CommitFrame> frames = commitFrames(*shown().analysis, shown().cut, shown().listsOperations);
+    const qsizetype next = std::ranges::find(frames, shown().moment, momentOf) - frames.begin() + by;
+    if (next < 0 || next >= frames.size())
+        return false;
+    showMoment(momentOf(frames[next]));
+    return true;
 }
 
 void CommitViewer::setListsOperations(bool lists)
 {
     ShownCommit next = shown();
     next.listsOperations = lists;
+    next.moment.reset();
     while (!lists && next.analysis && next.analysis->cuts[next.cut].operations > 0) {
         ++next.cut;
         next.outcome = -1;

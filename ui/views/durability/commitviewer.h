@@ -22,8 +22,10 @@ public:
     const ShownCommit &shown() const { return m_tiles->shown(); }
     void show(const ShownCommit &shown);
     void setCut(int cut);
-    /// To a neighbouring cut point of the list. Returns false if there is none.
-    bool moveCut(int by);
+    /// Returns to the start of the commit, and keeps the cut for its end.
+    void rewind();
+    /// Shows the next (1) or the previous (-1) of commitFrames(). Returns false if there is none.
+    bool turnFrame(int by);
     /// Without them, a cut inside a step moves to the end of that step.
     void setListsOperations(bool lists);
 
@@ -31,6 +33,8 @@ Q_SIGNALS:
     void changed();
 
 private:
+    void showMoment(std::optional<int> moment);
+
     CommitStepList *m_steps;
     PageTilesView *m_tiles;
     OutcomeCards *m_outcomes;

@@ -43,6 +43,12 @@ void OutcomeCards::setCommit(const ShownCommit &shown)
         refresh();
 }
 
+void OutcomeCards::setBrief(bool isBrief)
+{
+    if (std::exchange(m_isBrief, isBrief) != isBrief)
+        refresh();
+}
+
 void OutcomeCards::refresh()
 {
     setFocusPolicy(itemCount() > 0 ? Qt::TabFocus
@@ -84,7 +90,7 @@ QList<QRectF> OutcomeCards::cardRects(int width) const
 {
     const int count = itemCount();
     const qreal em = fontMetrics().height(), gap = em * kCardGap, padding = em * kCardPadding;
-    const int columns = std::max(1, int((width + gap) / (em * kLeastCardWidth + gap)));
+    const int columns = std::max(1, m_isBrief ? count - 1 : int((width + gap) / (em * kLeastCardWidth + gap)));
     QList<QRectF> cards;
     while (cards.size() < count) {
         const int first = int(cards.size()), inRow = 1 + (count - first - 1) % columns;
@@ -93,8 +99,8 @@ QList<QRectF> OutcomeCards::cardRects(int width) const
         int textHeight = 0;
         for (int outcome = first; outcome < first + inRow; ++outcome) {
             const QRect text = fontMetrics().boundingRect(0, 0, int(cardWidth - 2 * padding), 0, Qt::TextWordWrap,
-                                                          explanationOf(outcome));
-            textHeight = std::max(textHeight, text.height());
+                                                          cardText(outcome));
+            textHeight = std::max(textHeight, text.isEmpty() ? 0 : text.height());
         }
         for (int column = 0; column < inRow; ++column)
             cards.append({1 + column * (cardWidth + gap), top, cardWidth, em * kCardTitleRow + textHeight + 1.5 * padding});
@@ -134,8 +140,7 @@ void OutcomeCards::paintEvent(QPaintEvent *)
         painter.drawText(inside, 0, verdictLabel(verdictOf(outcome)));
         painter.setFont(font());
         painter.setPen(colors.text);
-        painter.drawText(inside.adjusted(0, em * kCardTitleRow, 0, 0), Qt::TextWordWrap | Qt::TextDontClip,
-                         explanationOf(outcome));
+        painter.drawText(inside.adjusted(0, em * kCardTitleRow, 0, 0), Qt::TextWordWrap | Qt::TextDontClip, cardText(outcome));
     }
 }
 

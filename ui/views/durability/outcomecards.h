@@ -15,6 +15,8 @@ public:
     OutcomeCards();
 
     void setCommit(const ShownCommit &shown);
+    /// Where room is short, only the worst outcome is explained, and the others share one row below it.
+    void setBrief(bool isBrief);
     QRectF cardRect(int outcome) const { return cardRects(width()).value(outcome); }
 
     int itemCount() const final;
@@ -35,12 +37,14 @@ protected:
 private:
     Verdict verdictOf(int outcome) const { return m_shown.analysis->cuts[m_shown.cut].outcomes[outcome].verdict; }
     QString explanationOf(int outcome) const;
+    QString cardText(int outcome) const { return m_isBrief && outcome > 0 ? QString() : explanationOf(outcome); }
     QString title() const;
     qreal titleHeight(int width) const;
     QList<QRectF> cardRects(int width) const;
     void refresh();
 
     ShownCommit m_shown;
+    bool m_isBrief = false;
 };
 
 } // namespace retrylab

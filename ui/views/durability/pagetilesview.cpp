@@ -1,5 +1,6 @@
 #include "views/durability/pagetilesview.h"
 
+#include "narration/commitframes.h"
 #include "widgets/codefont.h"
 #include "widgets/theme.h"
 
@@ -50,11 +51,16 @@ void PageTilesView::setCommit(const ShownCommit &shown)
 
 void PageTilesView::showScene()
 {
-    m_scene = m_shown.analysis ? commitScene(*m_shown.analysis, m_shown.cut, m_shown.outcome) : CommitScene();
+    if (!m_shown.analysis)
+        m_scene = {};
+    else if (m_shown.moment)
+        m_scene = healthyFrame(*m_shown.analysis, *m_shown.moment).scene;
+    else
+        m_scene = commitScene(*m_shown.analysis, m_shown.cut, m_shown.outcome);
     setAccessibleName(tr("Pages in the OS cache and on the disk"));
     setAccessibleDescription(m_shown.analysis ? m_scene.description() + u' ' + m_scene.legend : QString());
     setToolTip(
-        tr("Each tile is a page, a block of the file. “Maybe” means that the cut can leave it written, unwritten or torn."));
+        tr("Each tile is a page, a block of the file. “Maybe” means that the OS may have written all, part or none of it."));
     updateGeometry();
     update();
 }
@@ -84,7 +90,7 @@ qreal PageTilesView::leastLayerHeight(int width) const
 
 qreal PageTilesView::legendHeight(int width) const
 {
-    return fontMetrics().boundingRect(0, 0, width, 0, Qt::TextWordWrap, m_scene.legend).height();
+    return m_showsLegend ? fontMetrics().boundingRect(0, 0, width, 0, Qt::TextWordWrap, m_scene.legend).height() : 0;
 }
 
 int PageTilesView::heightForWidth(int width) const
@@ -107,8 +113,10 @@ void PageTilesView::paintEvent(QPaintEvent *)
     const qreal spare = std::max(0, std::min(height(), largestHeight(width())) - heightForWidth(width())) / 2.0;
     const QRectF cache(0.5, 0.5, width() - 1, leastLayerHeight(width()) + spare);
     const QRectF disk = cache.translated(0, cache.height() + gap);
-    paintLayer(painter, m_scene.cache, cache, true);
+    paintLayer(painter, m_scene.cache, cache, !m_shown.moment);
     paintLayer(painter, m_scene.disk, disk, false);
+    if (!m_showsLegend)
+        return;
     painter.setFont(font());
     painter.setPen(colorsOf(palette()).dim);
     painter.drawText(QRectF(0, disk.bottom() + gap - 1, width(), height()), Qt::TextWordWrap, m_scene.legend);
@@ -207,7 +215,7 @@ void PageTilesView::paintTile(QPainter &painter, const CommitScene::Tile &tile, 
         const qreal scale = std::max(m_leastLabelScale,
                                      (box.width() - em / 4) / (QFontMetricsF(own).horizontalAdvance(text) + 1));
         if (scale < 1)
-            own.setPixelSize(qRound(fontInfo().pixelSize() * scale));
+            own.setStretch(int(scale * int(QFont::Unstretched)));
         painter.setFont(own);
         painter.drawText(line, Qt::AlignCenter | Qt::TextDontClip, text);
     };

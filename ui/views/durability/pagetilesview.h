@@ -18,8 +18,9 @@ public:
     void setCommit(const ShownCommit &shown);
     const ShownCommit &shown() const { return m_shown; }
     const CommitScene &scene() const { return m_scene; }
-    /// For a slide: the longest labels shrink to fit narrower tiles, so that all other text can be larger.
+    /// For a slide: the longest labels are condensed to fit narrower tiles, so that all other text can be larger.
     void allowSmallerLabels() { m_leastLabelScale = 0.8; }
+    void hideLegend() { m_showsLegend = false; }
     /// The least width at which the files stand side by side.
     int wideWidth() const;
     /// The tiles grow with the widget, up to this height.
@@ -44,6 +45,7 @@ private:
     ShownCommit m_shown;
     CommitScene m_scene;
     qreal m_leastLabelScale = 1;
+    bool m_showsLegend = true;
 };
 
 } // namespace retrylab

@@ -74,13 +74,12 @@ void GuaranteePanel::fit()
 
 void GuaranteePanel::scaleText()
 {
-    constexpr int smallest = 10, smallestLegend = 12;
+    constexpr int smallest = 10;
     QFont own = font();
     int pixels = std::max(smallest, height() / int(m_source.table().rows.size() + 8) * 3 / 4);
     for (;; pixels -= 1 + pixels / 30) {
-        own.setPixelSize(std::max(smallestLegend, pixels * 3 / 4));
-        m_legend->setFont(own);
         own.setPixelSize(pixels);
+        m_legend->setFont(own);
         m_view->setFont(own);
         m_view->horizontalHeader()->setFont(own);
         const int needed = m_view->fitCells() + layout()->spacing() + reserveLegend();

@@ -23,6 +23,7 @@ namespace retrylab {
 namespace {
 
 constexpr qsizetype kMostRecent = 9; // As many as have a digit to press.
+constexpr QStringView kRecentLectures = u"recentLectures";
 
 } // namespace
 
@@ -37,7 +38,7 @@ LabFiles::LabFiles(QWidget *window)
     m_open->setShortcuts({QKeySequence(QKeySequence::Open), QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_O)});
     m_forget = m_actions.add({}, QT_TR_NOOP("Clear this list"), QT_TR_NOOP("Clear the list of recent files without deleting them"), [this] {
         m_recent.clear();
-        m_recentLectures.clear();
+        QSettings().remove(kRecentLectures);
         fillRecent();
     });
     m_recentMenu->setObjectName(QStringLiteral("recentFiles"));
@@ -69,6 +70,11 @@ QString LabFiles::lastOrAsked(QWidget *window)
     ask.setDefaultButton(ask.addButton(tr("Open default lab file"), QMessageBox::RejectRole));
     ask.exec();
     return ask.clickedButton() == make ? path : standard();
+}
+
+QStringList LabFiles::recentLectures()
+{
+    return QSettings().value(kRecentLectures).toStringList().mid(0, kMostRecent);
 }
 
 QString LabFiles::dragged(const QMimeData &data)
@@ -125,9 +131,9 @@ void LabFiles::setCurrent(const QString &path)
 
 void LabFiles::rememberLecture(const QString &path)
 {
-    m_recentLectures.removeAll(path);
-    m_recentLectures = (QStringList{path} + m_recentLectures).mid(0, kMostRecent);
-    QSettings().setValue(QStringLiteral("recentLectures"), m_recentLectures);
+    QStringList others = recentLectures();
+    others.removeAll(path);
+    QSettings().setValue(kRecentLectures, (QStringList{path} + others).mid(0, kMostRecent));
     fillRecent();
 }
 
@@ -153,12 +159,13 @@ void LabFiles::fillRecent()
         open->setEnabled(path != m_current);
     }
     m_recentMenu->addSeparator();
-    for (const QString &path : std::as_const(m_recentLectures))
+    const QStringList lectures = recentLectures();
+    for (const QString &path : lectures)
         m_recentMenu->addAction(QDir::toNativeSeparators(path).replace(u'&', QStringLiteral("&&")), this, [this, path] { Q_EMIT lectureChosen(path); });
-    if (!m_recentLectures.isEmpty())
+    if (!lectures.isEmpty())
         m_recentMenu->addSeparator();
     m_recentMenu->addAction(m_forget);
-    m_recentMenu->setEnabled(!m_recent.isEmpty() || !m_recentLectures.isEmpty());
+    m_recentMenu->setEnabled(!m_recent.isEmpty() || !lectures.isEmpty());
 }
 
 void LabFiles::retranslate()
@@ -172,14 +179,12 @@ void LabFiles::restore(const QSettings &settings)
 {
     m_recent = settings.value(QStringLiteral("recentFiles")).toStringList().mid(0, kMostRecent);
     m_recent.removeAll(QString());
-    m_recentLectures = settings.value(QStringLiteral("recentLectures")).toStringList().mid(0, kMostRecent);
     fillRecent();
 }
 
 void LabFiles::save(QSettings &settings) const
 {
     settings.setValue(QStringLiteral("recentFiles"), m_recent);
-    settings.setValue(QStringLiteral("recentLectures"), m_recentLectures);
     if (!m_current.isEmpty()) // The usual one is not named: a stick has another letter on the next PC.
         settings.setValue(QStringLiteral("file"), m_current == standard() ? QString() : m_current);
 }
@@ -188,7 +193,7 @@ void LabFiles::choose(bool make)
 {
     const QString filter = (make ? tr("Lab files (*.sqlite)") : tr("Lab files, lectures, runs and class downloads (*.sqlite *.retrylab *.html *.zip)")) + QStringLiteral(";;") + tr("All files (*)");
     // The standard lab file is in a hidden folder, where users save nothing.
-    const QString neighbour = m_current == standard() ? m_recentLectures.value(0) : m_current;
+    const QString neighbour = m_current == standard() ? recentLectures().value(0) : m_current;
     const QString folder = neighbour.isEmpty() ? QDir::homePath() : QFileInfo(neighbour).absolutePath();
     const QString path = make
         ? QFileDialog::getSaveFileName(m_window, tr("New lab file"), folder + QStringLiteral("/lab.sqlite"), filter, nullptr,

@@ -27,6 +27,8 @@ public:
     static QString last();
     /// The same; but where even its folder is gone, the user says whether to make it anew or to take the standard one.
     static QString lastOrAsked(QWidget *window);
+    /// The lectures and saved runs that were last opened or saved, the latest first.
+    static QStringList recentLectures();
     /// The one local file among what is dragged; empty if it is anything else.
     static QString dragged(const QMimeData &data);
 
@@ -62,7 +64,7 @@ private:
     Actions m_actions;
     QAction *m_new, *m_open, *m_forget;
     QMenu *m_recentMenu;
-    QStringList m_recent, m_recentLectures; ///< The latest first.
+    QStringList m_recent; ///< The latest first.
     QString m_current; ///< Never the temporary file.
     std::shared_ptr<ScratchFolder> m_temporary;
     bool m_needsFile = true;

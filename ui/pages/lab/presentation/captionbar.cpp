@@ -82,8 +82,16 @@ CaptionBar::CaptionBar(QWidget *parent)
     connect(m_exit, &QToolButton::clicked, this, &CaptionBar::exitWanted);
     connect(m_previous, &QToolButton::clicked, this, [this] { Q_EMIT moveWanted(-1); });
     connect(m_next, &QToolButton::clicked, this, [this] { Q_EMIT moveWanted(1); });
+    connect(m_skip, &QAction::toggled, this, &CaptionBar::refresh);
     connect(m_menu, &QMenu::aboutToShow, this, [this] { fillMenu(m_titles()); });
     refresh();
+}
+
+/// Counts the steps that are shown. An optional one is among them while the presenter has jumped to it.
+int CaptionBar::countBefore(int index) const
+{
+    const auto isSkipped = [this, index](int step) { return skipsOptionalSteps() && step < index && step != m_index; };
+    return index - int(std::ranges::count_if(m_optionalSteps, isSkipped));
 }
 
 void CaptionBar::fillMenu(const QStringList &titles)
@@ -91,7 +99,9 @@ void CaptionBar::fillMenu(const QStringList &titles)
     m_menu->clear();
     int index = 0;
     for (const QString &title : titles) {
-        const QString text = QStringLiteral("%1. %2").arg(index + 1).arg(title.left(120).replace(u'&', QStringLiteral("&&")));
+        QString text = title.left(120).replace(u'&', QStringLiteral("&&"));
+        if (const int number = countBefore(index + 1); number > countBefore(index))
+            text.prepend(QStringLiteral("%1. ").arg(number));
         QAction *action = m_menu->addAction(text, this, [this, index] { Q_EMIT jumpWanted(index); });
         action->setCheckable(index == m_index);
         action->setChecked(index++ == m_index);
@@ -132,6 +142,17 @@ void CaptionBar::setSettings(const std::optional<Experiment> &experiment, const 
     m_experiment = experiment;
     m_interventions = interventions;
     refresh();
+}
+
+void CaptionBar::setOptionalSteps(const QList<int> &indexes)
+{
+    if (std::exchange(m_optionalSteps, indexes) != indexes)
+        refresh();
+}
+
+void CaptionBar::setSkipsOptionalSteps(bool skips)
+{
+    m_skip->setChecked(skips);
 }
 
 bool CaptionBar::skipsOptionalSteps() const
@@ -256,7 +277,7 @@ void CaptionBar::refresh()
     m_skip->setText(tr("Skip the optional steps"));
     m_grid->setText(tr("Compare the levels"));
     m_grid->setToolTip(tr("Show the verdict at every kill point, for a kill and for a power cut at each synchronous level"));
-    m_place->setText(m_index < 0 ? tr("Go to…") : tr("%1 of %2").arg(m_index + 1).arg(m_count));
+    m_place->setText(m_index < 0 ? tr("Go to…") : tr("%1 of %2").arg(countBefore(m_index + 1)).arg(countBefore(m_count)));
     m_place->setToolTip(tr("Jump to another step of the lecture"));
     m_previous->setAccessibleName(tr("Back"));
     m_previous->setToolTip(tr("Go back to the previous key moment (Page Up)"));

@@ -53,6 +53,9 @@ public:
     /// In a presentation, the buttons otherwise appear only when the mouse moves or Tab is pressed.
     void setControlsPinned(bool isPinned);
     bool isEmpty() const;
+    /// While these steps are skipped, they have no number.
+    void setOptionalSteps(const QList<int> &indexes);
+    void setSkipsOptionalSteps(bool skips);
     bool skipsOptionalSteps() const;
 
 Q_SIGNALS:
@@ -72,6 +75,7 @@ protected:
     void resizeEvent(QResizeEvent *event) override;
 
 private:
+    int countBefore(int index) const;
     void fillMenu(const QStringList &titles);
     void refresh();
     void fitText();
@@ -89,6 +93,7 @@ private:
     std::function<QStringList()> m_titles;
     QMenu *m_menu;
     QAction *m_skip;
+    QList<int> m_optionalSteps;
     int m_index = -1, m_count = 0, m_presentedHeight = 0;
     bool m_isConclusion = false, m_isPresenting = false, m_isSpacious = false;
 };

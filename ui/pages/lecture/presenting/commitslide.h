@@ -4,30 +4,38 @@
 
 #include <QWidget>
 
+class QLabel;
+
 namespace retrylab {
 
 class CommitPicture;
 
-/// The picture of a commit on a slide, as large as the room allows.
+/// A commit that plays on a slide, as large as the room allows. Nothing moves or changes its size from frame to frame.
 class CommitSlide : public QWidget
 {
 public:
     explicit CommitSlide(const QString &workerProgram);
 
-    /// The presenter can move the cut, until the slide is hidden.
-    void setCut(const CommitCut &cut);
+    /// Shows the first frame, or the last one. The presenter can move the cut, until the next call.
+    void start(const CommitCut &cut, bool isAtEnd);
+    /// Returns false at either end.
+    bool turnFrame(int by);
+    bool isBeforeCut() const;
 
 protected:
-    void hideEvent(QHideEvent *event) override;
     void resizeEvent(QResizeEvent *event) override;
 
 private:
-    void showCut();
+    void showCommit();
+    void showFrame();
+    bool fitsAt(int pixels);
     void fit();
 
     CommitSource m_source;
     CommitPicture *m_picture;
-    std::optional<CommitCut> m_cut;
+    QLabel *m_step; ///< In the place of the outcomes, until the power is cut.
+    CommitCut m_cut;
+    bool m_startsAtEnd = false;
 };
 
 } // namespace retrylab

@@ -11,6 +11,20 @@
 
 namespace retrylab {
 
+namespace {
+
+QList<int> optionalRows(const QList<SavedRun> &slides)
+{
+    QList<int> rows;
+    for (int row = 0; row < slides.size(); ++row) {
+        if (slideOptions(slides[row]).isOptional)
+            rows << row;
+    }
+    return rows;
+}
+
+} // namespace
+
 Presentation::Presentation(LabView &lab) : m_lab(lab.parts()), m_textSlides(m_lab.layout, m_lab.session.workerProgram())
 {
     connect(&m_textSlides, &TextSlides::counterexampleChosen, &lab, &LabView::playCounterexample);
@@ -61,6 +75,7 @@ void Presentation::followLab()
 void Presentation::start(const QList<SavedRun> &slides, int row)
 {
     m_slides = slides;
+    m_lab.layout.caption().setOptionalSteps(optionalRows(slides));
     m_row = row;
     m_firstRun.reset();
     m_state = State::WhatIf; // Until the Lab has the slide.
@@ -205,6 +220,7 @@ void Presentation::showSlide(qsizetype position)
     m_isEdited = false;
     m_state = State::Starting;
     m_hasAsked = true; // Until the Lab has this run.
+    m_textSlides.enter(slide(), position == kWholeRun);
     const Slide shown = texts();
     const Recording &run = slide().recording;
     m_answer.setStep(m_row, slide(), shown);
@@ -270,7 +286,7 @@ bool Presentation::go(int by)
 bool Presentation::turnPage(int by)
 {
     if (showsText())
-        return go(by);
+        return m_textSlides.turnFrame(by) || go(by);
     if (!m_lab.comparisons.view())
         return by > 0 ? next() : previous();
     if (by > 0)

@@ -33,7 +33,10 @@ public:
     /// Shows this slide from its start. A comparison starts with the result of its run A.
     void jumpTo(int row);
     /// Whether the slide's run has not reached its end yet.
-    bool isBeforeAnswer() const { return m_firstRun || (!slide().isText() && m_position < slide().recording.events.size()); }
+    bool isBeforeAnswer() const
+    {
+        return m_firstRun || m_textSlides.isBeforeCut() || (!slide().isText() && m_position < slide().recording.events.size());
+    }
 
     bool turnPage(int by) override;
     bool stepRow(int by) override;

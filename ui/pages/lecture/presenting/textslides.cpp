@@ -10,6 +10,26 @@ namespace retrylab {
 
 TextSlides::TextSlides(LabLayout &layout, QString workerProgram) : m_layout(layout), m_workerProgram(std::move(workerProgram)) {}
 
+void TextSlides::enter(const SavedRun &slide, bool isAtEnd)
+{
+    m_playsCommit = slide.commitCut.has_value();
+    if (!slide.commitCut)
+        return;
+    if (!m_commit)
+        m_commit = new CommitSlide(m_workerProgram);
+    m_commit->start(*slide.commitCut, isAtEnd);
+}
+
+bool TextSlides::turnFrame(int by)
+{
+    return m_playsCommit && m_commit->turnFrame(by);
+}
+
+bool TextSlides::isBeforeCut() const
+{
+    return m_playsCommit && m_commit->isBeforeCut();
+}
+
 void TextSlides::show(const SavedRun &slide, bool isFirst)
 {
     if (!m_view) {
@@ -32,19 +52,17 @@ Slide TextSlides::captionOf(const SavedRun &slide)
 /// Null for a slide with only text.
 QWidget *TextSlides::pictureOf(const SavedRun &slide)
 {
-    if (slide.commitCut) {
-        if (!m_commit)
-            m_commit = new CommitSlide(m_workerProgram);
-        m_commit->setCut(*slide.commitCut);
+    if (slide.commitCut)
         return m_commit;
-    }
     if (!slide.isGuaranteeTable())
         return nullptr;
     if (!m_guarantees) {
         m_guarantees = new GuaranteePanel(m_workerProgram, GuaranteePanel::Fit::Scale);
-        m_guarantees->source().setTable(chapterTable());
         connect(&m_guarantees->view(), &GuaranteeView::counterexampleChosen, this, &TextSlides::counterexampleChosen);
     }
+    const GuaranteeTable wanted = slide.guarantees.value_or(chapterTable()), &shown = m_guarantees->source().table();
+    if (shown.rows.isEmpty() || shown.settings != wanted.settings)
+        m_guarantees->source().setTable(wanted);
     return m_guarantees;
 }
 

@@ -20,7 +20,12 @@ class TextSlides : public QObject
 public:
     TextSlides(LabLayout &layout, QString workerProgram);
 
+    /// Call it on entering any slide. A commit starts at its first frame, or at its last.
+    void enter(const SavedRun &slide, bool isAtEnd);
     void show(const SavedRun &slide, bool isFirst);
+    /// Plays the commit of the entered slide. Returns false at either end, and for any other slide.
+    bool turnFrame(int by);
+    bool isBeforeCut() const;
     /// What the caption bar shows above it. Its row is empty otherwise, so it takes the title of a picture, which needs the room.
     static Slide captionOf(const SavedRun &slide);
 
@@ -36,6 +41,7 @@ private:
     TextSlideView *m_view = nullptr;
     GuaranteePanel *m_guarantees = nullptr;
     CommitSlide *m_commit = nullptr;
+    bool m_playsCommit = false;
 };
 
 } // namespace retrylab

@@ -84,6 +84,7 @@ void TextSlideView::fit()
     rows->setContentsMargins(margin, 0, margin, hasPicture ? 0 : height() / 30);
     rows->setSpacing(height() / (hasPicture ? 100 : 30));
     m_title->setVisible(!hasPicture);
+    m_text->setVisible(!hasPicture || !m_text->text().isEmpty());
     rows->setStretch(0, m_isOpening ? 5 : 1);
     rows->setStretch(1, hasPicture ? 2 + 2 * int(m_text->text().size() > charactersInOneLine) : 6);
     m_title->setAlignment(m_isOpening ? Qt::AlignHCenter | Qt::AlignBottom : Qt::AlignLeft | Qt::AlignVCenter);
