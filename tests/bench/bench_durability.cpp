@@ -32,13 +32,13 @@ int main(int argc, char *argv[])
 
     QList<double> moves;
     for (int move = 0; move < 180; ++move) {
-        const int before = page->shown().cut;
+        const ShownCommit before = page->shown();
         timer.start();
         page->step(move / 9 % 2 == 0 ? -1 : 1);
         QCoreApplication::sendPostedEvents();
         lab.window().repaint();
         moves << elapsed();
-        if (page->shown().cut == before)
+        if (page->shown() == before)
             return EXIT_FAILURE;
     }
     std::ranges::sort(moves);

@@ -380,7 +380,8 @@ private Q_SLOTS:
         m_window->showPage(MainWindow::Page::Durability);
         PageView *page = find<Pages>()->current();
         QTRY_VERIFY(page->asSlide());
-        page->step(-2); // The journal still exists.
+        for (int press = 0; press < 2; ++press) // The journal still exists.
+            QTest::keyClick(page->findChild<CommitStepList *>(), Qt::Key_Up);
         click<QToolButton>("addCommit");
         QVERIFY(page->isVisible());
         QCOMPARE(lecture().count(), 1);

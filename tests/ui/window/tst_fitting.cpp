@@ -209,21 +209,6 @@ private Q_SLOTS:
         QVERIFY2(m_cut.isEmpty(), qPrintable(m_cut.join(u'\n')));
     }
 
-    /// Its column grows with the letters, whatever width it had.
-    void choicesAreReadByAnAudience()
-    {
-        openWindow({1920, 1080});
-        turnTo(MainWindow::Page::Durability);
-        QTest::keyClick(m_window.get(), Qt::Key_F11);
-        QTRY_VERIFY(m_window->width() != 1920);
-        m_window->resize(1920, 1080);
-        for (const char *name : {"commitJournal", "commitLevel"}) {
-            const auto *choice = find<SegmentedControl>(name);
-            QTRY_VERIFY(choice->isVisible() && choice->width() >= choice->sizeHint().width());
-        }
-        QTest::keyClick(m_window.get(), Qt::Key_F11); // The size of the letters is the application's.
-    }
-
     void audienceSeesAll_data()
     {
         QTest::addColumn<QString>("language");
@@ -245,7 +230,8 @@ private Q_SLOTS:
         QTest::keyClick(m_window.get(), Qt::Key_F11);
         QTRY_VERIFY(m_window->width() != size.width()); // As the platform's screen is; then as that of the class.
         m_window->resize(size);
-        for (int page = 0; page < tabs()->count(); ++page) {
+        using Page = MainWindow::Page;
+        for (const int page : {int(Page::Lessons), int(Page::Lab), int(Page::Lecture)}) { // The other pages become slides.
             tabs()->setCurrentIndex(page);
             const auto *area = qobject_cast<QScrollArea *>(find<QStackedWidget>()->currentWidget());
             QVERIFY(area);
@@ -257,13 +243,6 @@ private Q_SLOTS:
                 QVERIFY(killPoints().isVisible());
                 look("lab, what if");
                 QTRY_VERIFY(!area->horizontalScrollBar()->isVisible());
-            }
-            if (MainWindow::Page(page) == MainWindow::Page::Designs) {
-                QTRY_VERIFY(!area->horizontalScrollBar()->isVisible());
-            }
-            if (MainWindow::Page(page) == MainWindow::Page::Durability) { // The verdicts are at its right edge.
-                const auto *steps = powerCut()->findChild<CommitStepList *>();
-                QTRY_COMPARE(steps->visibleRegion().boundingRect().width(), steps->width());
             }
         }
         QVERIFY2(m_cut.isEmpty(), qPrintable(m_cut.join(u'\n')));

@@ -23,13 +23,12 @@ using namespace retrylab;
 class MockScreenSaver : public QObject, protected QDBusContext
 {
     Q_OBJECT
-    Q_CLASSINFO("D-Bus Interface", "org.freedesktop.ScreenSaver")
 
 public:
     QStringList inhibitors; ///< Their applications and reasons.
     bool replies = true;
 
-    explicit MockScreenSaver(const QTemporaryDir &folder)
+    MockScreenSaver(const QTemporaryDir &folder, const QString &service, const QString &path)
     {
         const QByteArray address = "unix:path=" + QFile::encodeName(folder.filePath("bus"));
         QFile config(folder.filePath("bus.conf"));
@@ -40,8 +39,8 @@ public:
         m_daemon.start("dbus-daemon", {"--nofork", "--print-address", "--config-file", config.fileName()});
         QVERIFY(m_daemon.waitForReadyRead(waitLimitMs()));
         QDBusConnection bus = QDBusConnection::connectToBus(address, "mock");
-        QVERIFY(bus.registerObject("/org/freedesktop/ScreenSaver", this, QDBusConnection::ExportAllSlots));
-        QVERIFY(bus.registerService("org.freedesktop.ScreenSaver"));
+        QVERIFY(bus.registerObject(path, service, this, QDBusConnection::ExportAllSlots));
+        QVERIFY(bus.registerService(service));
         m_senders.setConnection(bus);
         connect(&m_senders, &QDBusServiceWatcher::serviceUnregistered, this, [this] { inhibitors.removeFirst(); });
         qputenv("DBUS_SESSION_BUS_ADDRESS", address);
@@ -287,10 +286,23 @@ private Q_SLOTS:
         QTRY_VERIFY(isOnScreen());
     }
 
+    void theScreenStaysAwakeOnlyWhilePresenting_data()
+    {
+        QTest::addColumn<QString>("service");
+        QTest::addColumn<QString>("path");
+        QTest::newRow("GNOME and KDE") << "org.freedesktop.ScreenSaver"
+                                       << "/org/freedesktop/ScreenSaver";
+        QTest::newRow("MATE") << "org.mate.ScreenSaver"
+                              << "/org/mate/ScreenSaver";
+        QTest::newRow("Xfce") << "org.xfce.ScreenSaver"
+                              << "/org/xfce/ScreenSaver";
+    }
     void theScreenStaysAwakeOnlyWhilePresenting()
     {
         SKIP_WITHOUT("dbus-daemon");
-        MockScreenSaver saver(*m_folder);
+        QFETCH(const QString, service);
+        QFETCH(const QString, path);
+        MockScreenSaver saver(*m_folder, service, path);
         openForClass();
         for (const bool replies : {true, false}) {
             saver.replies = replies;

@@ -218,32 +218,6 @@ private Q_SLOTS:
         }
     }
 
-    void optionalStepsCanBeSkipped()
-    {
-        openForClass();
-        presentChapter();
-        find<QAction>("skipOptional")->trigger();
-        jumpTo("race");
-        key(Qt::Key_PageUp);
-        QCOMPARE(caption(), findScenario(u"effect-only")->conclusion());
-        key(Qt::Key_PageDown);
-        QCOMPARE(place(), placeOf(9));
-        QTRY_VERIFY(isAsking());
-
-        clickEntry("lecturePlace", [](QMenu &menu) { return menu.actions().value(28); });
-        QTRY_COMPARE(QGuiApplication::focusWindow(), m_window->windowHandle());
-        QCOMPARE(place(), placeOf(29));
-        QCOMPARE(textSlide(), findScenario(u"guarantees")->title());
-        key(Qt::Key_PageDown);
-        key(Qt::Key_PageDown); // Only an optional step follows.
-        QCOMPARE(place(), placeOf(30));
-        QCOMPARE(textSlide(), findScenario(u"summary")->title());
-        QVERIFY(isResting());
-        find<QAction>("skipOptional")->trigger();
-        key(Qt::Key_PageDown);
-        QCOMPARE(place(), placeOf(31));
-    }
-
     void aTeachersLectureDoesWhatTheChapterDoes()
     {
         openForClass({1024, 768});
@@ -443,7 +417,7 @@ private Q_SLOTS:
         openForClass();
         presentChapter();
         const auto *bar = find<QWidget>("messageBar");
-        m_window->presentation().jumpTo(lecture().count() - 1);
+        m_window->presentation().jumpTo(int(chapterScenarios().size()) - 1);
         key(Qt::Key_PageDown);
         QVERIFY(bar->isVisible());
         auto *timer = bar->findChild<QTimer *>(QString(), Qt::FindDirectChildrenOnly);
@@ -606,18 +580,16 @@ private Q_SLOTS:
         QVERIFY(isKept());
         key(Qt::Key_Escape);
         QVERIFY(isKept());
-        trigger("closeLecture");
-        QVERIFY(isKept());
         pickDesign("record-first"); // The user's own choice is still followed.
         QVERIFY(!isKept());
     }
 
-    void presentingTheChapterAsksAboutUnsavedRuns()
+    void openingTheChapterAsksAboutUnsavedRuns()
     {
         openForClass();
         runScenario("retry");
         click<QToolButton>("addRun");
-        find<QAction>("presentChapter")->trigger();
+        find<QAction>("editChapter")->trigger();
         answer("Cancel");
         QCOMPARE(lecture().count(), 1);
         QVERIFY(!m_window->isFullScreen());

@@ -241,6 +241,11 @@ private Q_SLOTS:
             if (scenario.isText()) {
                 QCOMPARE(label("textSlideTitle"), markedTitle(scenario.title(), scenario.options()));
                 inspect(step);
+                for (int frame = 1; scenario.commitCut() && m_window->presentation().isBeforeAnswer(); ++frame) {
+                    QTRY_VERIFY(m_window->view().findChild<PageTilesView *>()->shown().analysis);
+                    key(Qt::Key_Right);
+                    inspect(step + '-' + QString::number(frame));
+                }
             } else {
                 visitRun(scenario, step);
             }
@@ -393,11 +398,11 @@ private Q_SLOTS:
             QCOMPARE(diagram().isVisible(), panel == Qt::Key_Y); // The explanation stands under the trace.
         }
         key(Qt::Key_Y);
-        m_window->showPage(MainWindow::Page::Retention);
+        m_window->showPage(MainWindow::Page::Lessons);
         QVERIFY(isShown("tools"));
         m_window->showPage(MainWindow::Page::Lab);
         click<QToolButton>("exitLecture");
-        QVERIFY(isShown("tools") && isShown("slides"));
+        QVERIFY(isShown("tools") && isShown("resumeSuppliedLecture"));
         m_window->showPage(MainWindow::Page::Lab);
         QVERIFY(isShown("designs") && !isShown("why"));
         key(Qt::Key_C);

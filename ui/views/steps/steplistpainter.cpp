@@ -69,7 +69,8 @@ private:
         const int lastStep = int(section.steps.size()) - 1;
         for (const StepList::Box &box : section.boxes) {
             const QRectF top = m_layout.stepRect(firstStep + std::max(box.first, 0));
-            const QRectF steps = top.united(m_layout.stepRect(firstStep + std::min(box.last, lastStep)));
+            const int last = firstStep + std::min(box.last, lastStep);
+            const QRectF steps = top.united(m_layout.stepRect(last)).united(m_layout.stepTextRect(last));
             const qreal inset = std::max(2.0,
                                          top.height() / 9); // Two commits must not look like one, even with a kill between them.
             if (box.first >= 0 && box.last <= lastStep)

@@ -1,5 +1,5 @@
 #include "export/runfile/commitstore.h"
-#include "narration/commitscene.h"
+#include "narration/commitframes.h"
 #include "narration/committext.h"
 #include "narration/powercuttext.h"
 #include "simulation/search/commitanalyser.h"
@@ -19,6 +19,20 @@ class TestCommitAnalysis : public QObject
         if (!commit)
             qFatal("%s", qPrintable(commit.error().text()));
         return *commit;
+    }
+
+    static void verifyFrames(const CommitAnalysis &commit, int cut)
+    {
+        QList<CommitFrame> frames = commitFrames(commit, cut);
+        const CommitFrame last = frames.takeLast();
+        QVERIFY(last.isPowerCut && last.cut == cut && last.headline == commitHeadline(commit, cut));
+        const QList<CommitStep> begun = commit.steps.first(commit.cuts[cut].step + 1);
+        QCOMPARE(frames.size(), 1 + std::ranges::count_if(begun, [](const CommitStep &step) { return !step.neededLevel; }));
+        for (const CommitFrame &frame : std::as_const(frames)) {
+            const QString words = frame.headline.whole() + frame.scene.description() + frame.scene.cache.note +
+                                  frame.scene.disk.note;
+            QVERIFY2(!frame.isPowerCut && !frame.headline.verdict && !words.contains("cut"), qPrintable(words));
+        }
     }
 
 private Q_SLOTS:
@@ -105,6 +119,7 @@ private Q_SLOTS:
             QCOMPARE(verdictTone(headline.verdict.value_or(Verdict::Nothing)) == VerdictTone::Good, commit.settings.isDurable());
             for (int outcome = 0; outcome < commit.cuts[cut].outcomes.size(); ++outcome)
                 QVERIFY(!commitScene(commit, cut, outcome).description().contains("maybe"));
+            verifyFrames(commit, cut);
         }
     }
 

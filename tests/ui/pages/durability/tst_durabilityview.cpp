@@ -33,6 +33,15 @@ class TestDurabilityView : public QObject
     {
         return m_view->asSlide().value_or(SavedRun()).commitCut.value_or(CommitCut{.after = CommitAction::Start}).after;
     }
+    /// Whether anything on the page speaks of a power cut or of its outcome.
+    bool showsCut() const
+    {
+        const CommitScene &scene = find<PageTilesView>()->scene();
+        QString words = text("headlineText") + text("headlineDetail") + scene.cache.note + scene.disk.note;
+        for (int point = 0; point < steps()->itemCount(); ++point)
+            words += steps()->noteText(point);
+        return words.contains(QRegularExpression("cut|lost|once|corrupt")) || cards()->isVisible() || grid()->isVisible();
+    }
     void chooseCell(Journal journal, Synchronous level) const
     {
         const int cell = (journal == Journal::Wal ? 4 : 0) + int(level);
@@ -110,26 +119,51 @@ private Q_SLOTS:
         QCOMPARE(cutAfter(), CommitAction::RemoveJournal);
         QCOMPARE(text("headlineText"), "This cut does no harm, but another can.");
         QVERIFY(steps()->itemText(steps()->currentItem()).contains("Omitted next: fsync the directory (only EXTRA)"));
-        m_view->step(-2);
+        for (int press = 0; press < 2; ++press)
+            QTest::keyClick(steps(), Qt::Key_Up);
         QCOMPARE(cutAfter(), CommitAction::WriteDatabase);
         QVERIFY(cards()->itemText(0).contains("restores the old pages from the journal"));
 
         click("singleOperations");
-        m_view->step(-1);
+        QTest::keyClick(steps(), Qt::Key_Up);
         QVERIFY2(text("headlineDetail").contains("after operation 3 of 4"), qPrintable(text("headlineDetail")));
         QVERIFY2(pages().contains("requests maybe, index old"), qPrintable(pages()));
         click("singleOperations");
         QVERIFY(pages().contains("requests maybe, index maybe"));
     }
 
-    void playingMovesTheCutUntilTheUserDoes()
+    void pageDownMovesThePagesBeforeThePowerIsCut()
+    {
+        chooseCell(Journal::Wal, Synchronous::Full);
+        const QString result = text("headlineText");
+        QStringList frames;
+        for (QTest::keyClick(m_view.get(), Qt::Key_PageDown); !showsCut() && frames.size() < 9;
+             QTest::keyClick(m_view.get(), Qt::Key_PageDown)) {
+            const CommitScene &scene = find<PageTilesView>()->scene();
+            frames << text("headlineText") + " cache: " + scene.cache.files[1].tiles.constLast().word +
+                          ", disk: " + scene.disk.files[1].tiles.constLast().word;
+        }
+        QCOMPARE(frames, (QStringList{"The worker calls COMMIT. cache: , disk: ",
+                                      "Step 1: append 4 new pages to the WAL. cache: new, disk: maybe",
+                                      "Step 2: fsync the WAL. cache: , disk: new", "Step 3: reply “done”. cache: , disk: new"}));
+        QVERIFY(text("headlineText") == result && cards()->isVisible() && grid()->isVisible());
+        QTest::keyClick(m_view.get(), Qt::Key_PageUp);
+        QVERIFY(text("headlineText") == "Step 3: reply “done”." && !showsCut());
+    }
+
+    void playingStartsWithAHealthyCommit()
     {
         click("playCommit");
-        QCOMPARE(cutAfter(), CommitAction::Start);
-        QCOMPARE(find<QAbstractButton>("playCommit")->text(), "Pause");
-        QTRY_VERIFY(cutAfter() != CommitAction::Start);
-        QTest::mouseClick(steps(), Qt::LeftButton, {}, steps()->pointCentre(steps()->itemCount() - 1));
+        QVERIFY(m_view->shown().moment == 0 && !showsCut());
         QCOMPARE(cutAfter(), CommitAction::Reply);
+        QCOMPARE(find<QAbstractButton>("playCommit")->text(), "Pause");
+        QTRY_VERIFY(m_view->shown().moment != 0);
+        QTest::mouseClick(steps(), Qt::LeftButton, {}, steps()->pointCentre(0));
+        QVERIFY(cutAfter() == CommitAction::Start && showsCut());
+        QCOMPARE(find<QAbstractButton>("playCommit")->text(), "Play the commit");
+
+        click("playCommit");
+        QTRY_VERIFY(showsCut());
         QCOMPARE(find<QAbstractButton>("playCommit")->text(), "Play the commit");
     }
 

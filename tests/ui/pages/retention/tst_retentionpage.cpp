@@ -138,15 +138,6 @@ private Q_SLOTS:
         verifyOnePair();
     }
 
-    void aPresentationStepsTheRetryAndFitsTheScreen()
-    {
-        m_window->setPresenting(true);
-        press("step");
-        waitForResult();
-        QCOMPARE(headline().text, "A retry after 3 h 15 min creates a second job.");
-        QTRY_VERIFY(page().width() <= page().parentWidget()->width());
-    }
-
     void theSettingsAreKeptAcrossARestart()
     {
         type("keepPeriod", "90m");
