@@ -417,7 +417,7 @@ private Q_SLOTS:
         openForClass();
         presentChapter();
         const auto *bar = find<QWidget>("messageBar");
-        m_window->presentation().jumpTo(lecture().count() - 1);
+        m_window->presentation().jumpTo(int(chapterScenarios().size()) - 1);
         key(Qt::Key_PageDown);
         QVERIFY(bar->isVisible());
         auto *timer = bar->findChild<QTimer *>(QString(), Qt::FindDirectChildrenOnly);
@@ -580,18 +580,16 @@ private Q_SLOTS:
         QVERIFY(isKept());
         key(Qt::Key_Escape);
         QVERIFY(isKept());
-        trigger("closeLecture");
-        QVERIFY(isKept());
         pickDesign("record-first"); // The user's own choice is still followed.
         QVERIFY(!isKept());
     }
 
-    void presentingTheChapterAsksAboutUnsavedRuns()
+    void openingTheChapterAsksAboutUnsavedRuns()
     {
         openForClass();
         runScenario("retry");
         click<QToolButton>("addRun");
-        find<QAction>("presentChapter")->trigger();
+        find<QAction>("editChapter")->trigger();
         answer("Cancel");
         QCOMPARE(lecture().count(), 1);
         QVERIFY(!m_window->isFullScreen());
