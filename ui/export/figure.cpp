@@ -43,7 +43,8 @@ namespace retrylab {
 namespace {
 
 constexpr double kPixelsPerMm = 96 / 25.4;
-constexpr qreal kSmallestPrintScale = 7.05 / 9; ///< The usual size is 9 pt, and print needs at least 7 pt.
+// The usual size is 9 pt. A page needs at least 8 pt, and a column or a slide 7 pt.
+constexpr qreal kSmallestPageScale = 8.05 / 9, kSmallestColumnScale = 7.05 / 9;
 constexpr qreal kSlideLines = 50; ///< The least width of a slide, in lines of text.
 constexpr qreal kWideningStep = 1.04;
 constexpr qreal kNearlyHalfPage = 1.2; ///< A figure that stays higher than so many half pages keeps its usual spacing.
@@ -277,8 +278,8 @@ bool Figure::shrinkTo(qreal height, qreal narrowest, qreal widest, FigureDensity
     return m_size.height() <= height;
 }
 
-/// Everything is drawn smaller if a part needs more width than there is, so that no word is cut. To save height, text shrinks
-/// only as far as 7 pt.
+/// Text shrinks to save height, but only to its least size. A part that needs more width than that leaves must wrap. If it
+/// cannot, everything is drawn smaller, so that no word is cut.
 void Figure::layOut(const FigureOptions &options, bool showsRun)
 {
     const double width = options.widthMm * kPixelsPerMm;
@@ -286,11 +287,11 @@ void Figure::layOut(const FigureOptions &options, bool showsRun)
     const bool isWholeSlide = options.isSlide && options.slideAspect == FigureOptions().slideAspect;
     m_size.setWidth(width);
     m_margin = m_look.em() * (isWholeSlide ? 1.2 : 0.4);
-    const qreal widest = width / kSmallestPrintScale - 2 * m_margin;
+    const qreal widest = width / (isColumn || options.isSlide ? kSmallestColumnScale : kSmallestPageScale) - 2 * m_margin;
     qreal inner = options.isSlide ? m_look.em() * kSlideLines : isColumn ? widest : width - 2 * m_margin;
     for (const PlacedBlock &one : m_blocks) {
-        if (isColumn)
-            one.block->setMinTextScale(1);
+        if (isColumn || (!options.isSlide && one.block->wantedWidth() > widest))
+            one.block->makeNarrow();
         inner = std::max(inner, one.block->wantedWidth());
     }
     if (options.isSlide) {
@@ -489,16 +490,14 @@ std::unique_ptr<FigureBlock> Figure::tablesBlock(const Moment &moment, RunTableO
     return std::make_unique<RowBlock>(m_look, std::move(tables));
 }
 
-/// It has half the width. Of several requests, the effects show the result, and their records would double the height.
+/// It has half the width. Of several requests, only the jobs have room to name their writers.
 std::unique_ptr<FigureBlock> Figure::comparedTablesBlock(const Moment &moment) const
 {
     if (!hasSeveralOperations(moment.experiment()))
         return tablesBlock(moment, {.showsAnnotations = false});
     std::vector<std::unique_ptr<FigureBlock>> tables;
-    for (const ShownTable::Which table : ShownTable::askedAbout(Counted::Jobs, moment)) {
-        if (table != ShownTable::Which::Requests)
-            tables.push_back(makeRunTableBlock(m_look, table, moment, {.maxRows = m_maxRunRows, .showsAnnotations = table == ShownTable::Which::Jobs}));
-    }
+    for (const ShownTable::Which table : ShownTable::askedAbout(Counted::Jobs, moment))
+        tables.push_back(makeRunTableBlock(m_look, table, moment, {.maxRows = m_maxRunRows, .showsAnnotations = table == ShownTable::Which::Jobs}));
     return std::make_unique<RowBlock>(m_look, std::move(tables));
 }
 

@@ -380,8 +380,7 @@ QList<Figure> notesFigures(const SavedRun &run, qsizetype number, NotesFigure wh
 
 QList<Figure> wordFigures(const SavedRun &run, qsizetype number, NotesFigure which)
 {
-    // The paper has 180 mm, on which text from 210 has almost 8 pt. A trace reduces its own text if it has to.
-    const double widthMm = which == NotesFigure::Timeline ? 180 : 210;
+    constexpr double widthMm = 180; // Of the handout's text.
     if (run.isText())
         return slideFigures(run, number, which, Scheme::Light, {kSlideWidth, kSlideSize.height()});
     return handoutFigures(run, number, which, Scheme::Light, FigurePreset::Page, widthMm);

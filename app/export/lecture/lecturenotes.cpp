@@ -2,6 +2,7 @@
 
 #include "export/lecture/pandoctext.h"
 #include "export/lecture/slideanswer.h"
+#include "support/i18n/language.h"
 
 #include <QCoreApplication>
 
@@ -144,7 +145,7 @@ QString commitSlides(qsizetype index, const QString &title, const QString &text,
 
 QString slidesOf(const QList<SavedRun> &runs, const NotesFigureSource &figureFile, bool isWide)
 {
-    QString markdown = titleBlock(runs);
+    QString markdown = hasTitleSlide(runs) ? titleBlock(runs) : u"---\nlang: %1\n---\n\n"_s.arg(Language::current());
     for (qsizetype i = hasTitleSlide(runs) ? 1 : 0; i < runs.size(); ++i) {
         const Slide slide = slideOf(runs[i]);
         const QString title = markedTitle(slide.title, slide.options);

@@ -304,7 +304,7 @@ SavedRun withRunOf(SavedRun slide, const SavedRun &run)
 
 bool hasTitleSlide(const QList<SavedRun> &runs)
 {
-    return !runs.isEmpty() && runs.constFirst().isText() && !runs.constFirst().commitCut;
+    return !runs.isEmpty() && runs.constFirst().isText() && !runs.constFirst().commitCut && !runs.constFirst().guarantees;
 }
 
 QString lectureTitle(const QList<SavedRun> &runs)

@@ -36,10 +36,6 @@ Error pandocError(const QString &reason)
 Result<QByteArray> runPandocIn(const QString &directory, const QString &program, const QStringList &arguments)
 {
     BoundProcess process;
-    QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
-    if (const QString date = u"SOURCE_DATE_EPOCH"_s; !environment.contains(date))
-        environment.insert(date, u"315619200"_s); // So that the same input gives the same bytes. Zip dates start in 1980.
-    process.setProcessEnvironment(environment);
     process.setWorkingDirectory(directory);
     if (const auto launched = process.launch(program, arguments); !launched)
         return launched.error();
@@ -132,7 +128,7 @@ Result<QByteArray> convertWithPandoc(const QString &program, OfficeFormat format
         return written.error();
     const Result<QByteArray> converted = runPandoc(program, folder, u"lecture"_s + suffix,
                                                    {u"--reference-doc"_s, reference, u"--slide-level=1"_s, source});
-    return converted && format == OfficeFormat::Word ? adaptedToLibreOffice(*converted) : converted;
+    return converted ? finishedDocument(format, *converted) : converted;
 }
 
 } // namespace retrylab

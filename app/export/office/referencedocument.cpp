@@ -106,6 +106,37 @@ bool restyleHandout(OfficeParts &parts)
     return isComplete;
 }
 
+void replaceInPart(QByteArray &part, const QString &pattern, const QString &replacement = {})
+{
+    const QRegularExpression expression(pattern, QRegularExpression::DotMatchesEverythingOption);
+    part = QString::fromUtf8(part).replace(expression, replacement).toUtf8();
+}
+
+/// Pandoc copies the statistics and slide titles of its own template, and adds a temporary file's name to each alternative text.
+void removePandocsMetadata(OfficeParts &parts)
+{
+    replaceInPart(parts[u"docProps/app.xml"_s], u"(<Properties[^>]*>).*(?=</Properties>)"_s,
+                  uR"(\1<Application>Retry Lab</Application>)"_s);
+    replaceInPart(parts[u"docProps/core.xml"_s], uR"(<dcterms:(created|modified)\b.*?</dcterms:\1>)"_s);
+    for (auto part = parts.begin(); part != parts.end(); ++part) {
+        if (part.key().endsWith(u".xml"))
+            replaceInPart(*part, uR"((<\w+:cNvPr [^>]*?descr="[^"]*?)\s*run-[-\w]+\.png")"_s, uR"(\1")"_s);
+    }
+}
+
+/// Makes LibreOffice keep each answer on one page and each Latin word on one line, as Word does.
+void adaptToLibreOffice(OfficeParts &parts)
+{
+    QByteArray &document = parts[u"word/document.xml"_s];
+    // In a cell, it ignores the style's setting.
+    replaceInPart(document, uR"((<w:pStyle w:val="Compact"\s*/>))"_s, uR"(\1<w:keepNext/>)"_s);
+    // The handout's space after a picture would wrap to a line of its own.
+    replaceInPart(document, u">\u200b</w:t>"_s, u"></w:t>"_s);
+    // Pandoc declares Latin text to be Korean too, which may break after any letter.
+    replaceInPart(parts[u"word/styles.xml"_s], uR"(<w:lang [^>]*"ko\b[^>]*/>)"_s,
+                  uR"(<w:lang w:val="en-US" w:eastAsia="ko-KR"/>)"_s);
+}
+
 } // namespace
 
 Result<QByteArray> restyledReference(OfficeFormat format, const QByteArray &original)
@@ -121,21 +152,14 @@ Result<QByteArray> restyledReference(OfficeFormat format, const QByteArray &orig
     return packZip(*parts, false);
 }
 
-Result<QByteArray> adaptedToLibreOffice(const QByteArray &wordFile)
+Result<QByteArray> finishedDocument(OfficeFormat format, const QByteArray &converted)
 {
-    static const QRegularExpression cellStyle(uR"((<w:pStyle w:val="Compact"\s*/>))"_s);
-    static const QRegularExpression korean(uR"(<w:lang [^>]*"ko\b[^>]*/>)"_s);
-    Result<OfficeParts> parts = unpackZip(wordFile);
+    Result<OfficeParts> parts = unpackZip(converted);
     if (!parts)
         return parts.error();
-    QByteArray &document = (*parts)[u"word/document.xml"_s];
-    QString xml = QString::fromUtf8(document);
-    xml.replace(cellStyle, uR"(\1<w:keepNext/>)"_s); // In a cell, it ignores the style's setting.
-    xml.replace(u">\u200b</w:t>"_s, u"></w:t>"_s);   // The handout's space after a picture would wrap to a line of its own.
-    document = xml.toUtf8();
-    // Pandoc declares Latin text to be Korean too, which may break after any letter.
-    QByteArray &styles = (*parts)[u"word/styles.xml"_s];
-    styles = QString::fromUtf8(styles).replace(korean, uR"(<w:lang w:val="en-US" w:eastAsia="ko-KR"/>)"_s).toUtf8();
+    removePandocsMetadata(*parts);
+    if (format == OfficeFormat::Word)
+        adaptToLibreOffice(*parts);
     return packZip(*parts, false);
 }
 

@@ -17,7 +17,7 @@ inline constexpr QRect slidePictureArea{48, 254, 1184, 456}; ///< Below the capt
 
 /// Gives Pandoc's own reference document the look of the PDF. Starting from that of the installed version keeps it valid for it.
 Result<QByteArray> restyledReference(OfficeFormat format, const QByteArray &original);
-/// Makes LibreOffice keep each answer on one page and each Latin word on one line, as Word does.
-Result<QByteArray> adaptedToLibreOffice(const QByteArray &wordFile);
+/// Corrects Pandoc's output. The result has no dates, so the same lecture gives the same bytes.
+Result<QByteArray> finishedDocument(OfficeFormat format, const QByteArray &converted);
 
 } // namespace retrylab

@@ -1,5 +1,8 @@
 #include "export/sheet/sheet.h"
 
+#include "export/sheet/latextable.h"
+#include "export/sheet/latextext.h"
+
 #include <QJsonArray>
 #include <QJsonDocument>
 #include <QJsonObject>
@@ -89,66 +92,20 @@ void printMarkdown(const Sheet &sheet, QTextStream &out)
         out << '\n' << markdownText(printableText(note)) << '\n';
 }
 
-/// The sign before a verdict's word is left out: few fonts of TeX have it, and the word says the same.
-QString withoutSign(const QString &text)
-{
-    static const QRegularExpression sign(QStringLiteral("^[○✓◐∅‼] "));
-    return QString(text).remove(sign);
-}
-
-QString latexText(const QString &plain)
-{
-    QString text;
-    for (const char32_t c : withoutSign(plain).toUcs4()) {
-        switch (c) {
-        case U'\\': text += QStringLiteral("\\textbackslash{}"); break;
-        case U'~': text += QStringLiteral("\\textasciitilde{}"); break;
-        case U'^': text += QStringLiteral("\\textasciicircum{}"); break;
-        case U'`': text += QStringLiteral("\\textasciigrave{}"); break;
-        case U'{': case U'}': case U'$': case U'&': case U'#': case U'_': case U'%': text += u'\\' + QString(QChar(c)); break;
-        case U'<': case U'>': case U'|': text += u'$' + QString(QChar(c)) + u'$'; break;
-        // After \\ these two would be its own; and two hyphens would become a dash.
-        case U'[': case U'*': text += u'{' + QString(QChar(c)) + u'}'; break;
-        case U'-': text += text.endsWith(u'-') ? QStringLiteral("{}-") : QStringLiteral("-"); break;
-        case U'–': text += QStringLiteral("--"); break;
-        case U'×': text += QStringLiteral("$\\times$"); break;
-        case U'·': text += QStringLiteral("$\\cdot$"); break;
-        case QChar::ReplacementCharacter: break; // A control character's.
-        case U'→': text += QStringLiteral("$\\to$"); break;
-        default: text += QString::fromUcs4(&c, 1);
-        }
-    }
-    return text.trimmed();
-}
-
 void printLatex(const Sheet &sheet, QTextStream &out)
 {
-    const QList<int> columns = columnsFor(sheet, Sheet::For::People);
-    const auto line = [&](QTextStream &to, auto textOf) {
-        QStringList cells;
-        for (int column : columns)
-            cells << latexText(textOf(column));
-        to << "  " << cells.join(QStringLiteral(" & ")) << " \\\\\n";
-    };
-    const auto isNumber = [&](int column) {
-        return !sheet.rows.isEmpty() && std::all_of(sheet.rows.begin(), sheet.rows.end(), [column](const QVariantList &row) {
-            return row[column].typeId() == QMetaType::Int || row[column].typeId() == QMetaType::LongLong;
-        });
-    };
-    QString body;
-    QTextStream rows(&body);
-    line(rows, [&](int column) { return sheet.columns[column].title; });
-    rows << "  \\midrule\n";
-    for (const QVariantList &row : sheet.rows)
-        line(rows, [&](int column) { return cellText(row[column]); });
-    const bool isKorean = std::any_of(body.cbegin(), body.cend(), [](QChar c) { return c.script() == QChar::Script_Hangul; });
-    out << "% \\usepackage{booktabs" << (isKorean ? ", kotex" : "") << "}\n\\begin{tabular}{";
-    for (int column : columns)
-        out << (isNumber(column) ? 'r' : 'l');
-    out << "}\n  \\toprule\n" << body << "  \\bottomrule\n\\end{tabular}\n";
+    QList<LatexColumn> columns;
+    for (const int column : columnsFor(sheet, Sheet::For::People)) {
+        LatexColumn &own = columns.emplace_back(LatexColumn{{sheet.columns[column].title}, !sheet.rows.isEmpty()});
+        for (const QVariantList &row : sheet.rows) {
+            own.cells << cellText(row[column]);
+            own.hasNumbers = own.hasNumbers && (row[column].typeId() == QMetaType::Int || row[column].typeId() == QMetaType::LongLong);
+        }
+    }
+    out << latexTable(columns);
     for (const QString &note : sheet.notes) {
-        for (const QString &one : note.split(u'\n'))
-            out << "% " << latexText(cellText(one)) << '\n';
+        for (const QString &line : note.split(u'\n'))
+            out << "% " << latexText(cellText(line)) << '\n';
     }
 }
 

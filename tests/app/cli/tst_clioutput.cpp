@@ -24,12 +24,13 @@ private Q_SLOTS:
         QString text;
         QTextStream out(&text);
         print(sheet, Format::Latex, out);
-        QCOMPARE(text,
-                 "% \\usepackage{booktabs}\n\\begin{tabular}{rl}\n  \\toprule\n  id & 50 \\% \\& more\\_ \\\\\n  \\midrule\n"
-                 "  1 & once \\\\\n"
-                 "  2 & a\\textbackslash{}b \\{c\\} \\$1 \\#2 \\textasciitilde{}\\textasciicircum{} $\\times$2 \\\\\n"
-                 "  3 & {[}1] {*} -{}-all \\textasciigrave{}x\\textasciigrave{} $<$b$>$ $|$ “q” 😀 ∅ \\\\\n"
-                 "  \\bottomrule\n\\end{tabular}\n% a note\n% of two lines\n");
+        QCOMPARE(text, "% \\usepackage{booktabs}\n\\noindent\\begin{tabular}{@{}rl@{}}\n  \\toprule\n  id & 50 \\% \\& more\\_ "
+                       "\\\\\n  \\midrule\n"
+                       "  1 & once \\\\\n"
+                       "  2 & a\\textbackslash{}b \\{c\\} \\$1 \\#2 \\textasciitilde{}\\textasciicircum{} $\\times$2 \\\\\n"
+                       "  3 & {[}1] {*} -{}-all \\textasciigrave{}x\\textasciigrave{} $<$b$>$ $|$ “q” "
+                       "\\ifdefined\\Uchar 😀\\else(U+1F600)\\fi{} $\\emptyset$ \\\\\n"
+                       "  \\bottomrule\n\\end{tabular}\n% a note\n% of two lines\n");
         sheet.rows = {{qint64(1), "한 번", 7}};
         text.clear();
         print(sheet, Format::Latex, out);

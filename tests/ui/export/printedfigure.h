@@ -10,7 +10,7 @@ namespace retrylab {
 /// A figure as a reader sees it on paper.
 struct PrintedFigure
 {
-    static constexpr double halfA4Mm = 125;
+    static constexpr double halfA4Mm = 125, leastPoints = 8;
 
     double heightMm;
     double smallestPoints = 99;
@@ -29,7 +29,7 @@ struct PrintedFigure
     /// Empty if it fits half a page, is legible and has all these words.
     QString problem(const QStringList &expected) const
     {
-        if (heightMm > halfA4Mm || smallestPoints < 7)
+        if (heightMm > halfA4Mm || smallestPoints < leastPoints)
             return QString("%1 mm high, with text of %2 pt").arg(heightMm, 0, 'f', 0).arg(smallestPoints, 0, 'f', 1);
         const auto missing = std::ranges::find_if_not(expected, [this](const QString &words) { return names(words); });
         return missing == expected.end() ? QString() : "does not name " + *missing;

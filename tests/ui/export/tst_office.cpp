@@ -1,5 +1,6 @@
 #include "export/lecture/scenario.h"
 #include "export/lecture/slideanswer.h"
+#include "export/lecturepages.h"
 #include "export/zip/zippacking.h"
 #include "support/i18n/language.h"
 #include "support/samplelecture.h"
@@ -109,6 +110,34 @@ private Q_SLOTS:
         const QByteArray first = read("slides.pptx");
         QCOMPARE(exportTo("slides.pptx").code, 0);
         QVERIFY(read("slides.pptx") == first);
+    }
+
+    SLOW void aDeckWithoutATitleSlideHasTheSlidesOfThePdf()
+    {
+        SKIP_WITHOUT("pandoc");
+        const QList<SavedRun> steps = m_steps.sliced(1, 1);
+        QVERIFY(saveRuns(steps, path("untitled.retrylab")));
+        QCOMPARE(retrylabRun({"lecture", path("untitled.retrylab"), "-o", path("untitled.pptx")}).err, "");
+        const auto parts = unpackZip(read("untitled.pptx"));
+        QVERIFY(parts && textOf(parts->value("ppt/slides/slide1.xml")).startsWith("1. Two commits"));
+        QCOMPARE(parts->keys().filter("ppt/slides/slide").size(), lectureSlides(steps, Scheme::Light).pages.size());
+    }
+
+    SLOW void nothingOfPandocsTemplateOrTheMachineIsLeft()
+    {
+        SKIP_WITHOUT("pandoc");
+        const QRegularExpression foreign(
+            "Presentation Title|Microsoft (Macintosh|Word)|<TotalTime|dcterms:(created|modified)|run-\\d|" +
+            QRegularExpression::escape(QDir::tempPath()));
+        for (const char *name : {"clean.pptx", "clean.docx"}) {
+            QCOMPARE(exportTo(name).err, "");
+            const auto parts = unpackZip(read(name));
+            QVERIFY(parts && parts->value("docProps/core.xml").contains("Retries in week 7"));
+            for (const QString &part : parts->keys().filter(".xml")) {
+                textOf(parts->value(part));
+                QCOMPARE(foreign.match(QString(parts->value(part))).captured(), "");
+            }
+        }
     }
 
     void anAnswerStaysOnThePageOfItsEvidence()

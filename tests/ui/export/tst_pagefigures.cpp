@@ -7,9 +7,11 @@
 #include "pages/durability/durabilityview.h"
 #include "pages/lab/presentation/sidebyside.h"
 #include "pages/retention/retentionview.h"
+#include "trace/runtracebuilder.h"
 #include "ui/export/pairwords.h"
 #include "ui/export/printedfigure.h"
 #include "ui/window/windowtest.h"
+#include "views/trace/tracelayout.h"
 #include <QCheckBox>
 #include <QLineEdit>
 
@@ -46,6 +48,61 @@ class TestPageFigures : public QObject, private WindowTest
     {
         runInLab(experiment);
         return m_window->view().figureContent();
+    }
+
+    static Experiment duplicatedMessage()
+    {
+        Experiment experiment = LabTest::experiment(u"lookup-outside");
+        experiment.workers = 2;
+        experiment.messages = true;
+        experiment.schedule = scheduleFromText(u"d1 a1 a1 1 2 1 2").value();
+        return experiment;
+    }
+    static Experiment twoRelays()
+    {
+        Experiment experiment = LabTest::experiment(u"outbox", "before-reply");
+        experiment.relays = 2;
+        return experiment;
+    }
+
+    /// The kinds that need no window, and otherwise contentNamed().
+    FigureContent printedContentNamed(const QString &name)
+    {
+        Experiment crowd = killed(u"effect-first", 3, ClientMode::Continuous);
+        crowd.trafficRequests = 450;
+        Experiment cut = LabTest::experiment(u"outbox", "after-reply");
+        cut.fault.setCutsPower(true);
+        const QMap<QString, Experiment> runs{{"race", race(u"lookup-outside-no-key")},
+                                             {"duplicated message", duplicatedMessage()},
+                                             {"two relays", twoRelays()},
+                                             {"payment", LabTest::experiment(u"payment-no-key", "before-commit")},
+                                             {"power cut with an outbox", cut},
+                                             {"long traffic", crowd}};
+        FigureContent content;
+        if (runs.contains(name)) {
+            content.run = record(runs[name]);
+        } else if (name == "level grid with an outbox") {
+            content.grid = *runLevelGrid(levelGridColumns(cut), m_lab->folder(), m_lab->pool());
+        } else if (name == "pair of payments") {
+            content = pairOf(runs["payment"], LabTest::experiment(u"payment-with-key", "before-commit"));
+        } else {
+            openWindow({1366, 768});
+            content = contentNamed(name);
+        }
+        return content;
+    }
+
+    /// Empty if it can be printed as it is. Set RETRYLAB_PICTURES to a folder to see it.
+    static QString printingProblem(const Figure &figure, const QString &name)
+    {
+        if (const QString folder = qEnvironmentVariable("RETRYLAB_PICTURES"); !folder.isEmpty()) {
+            QFile file(QString("%1/%2, %3.pdf").arg(folder, QTest::currentDataTag(), name));
+            if (!file.open(QIODevice::WriteOnly) || file.write(*figureData(figure, u"pdf", 1)) < 0)
+                return file.errorString();
+        }
+        const double points = PrintedFigure(figure).smallestPoints;
+        const QString problem = points < PrintedFigure::leastPoints ? QString("%1 pt").arg(points) : firstOverlapOrCut(figure);
+        return problem.isEmpty() ? problem : name + ": " + problem + '\n';
     }
 
     /// Uses the window, which must be open.
@@ -157,7 +214,7 @@ private Q_SLOTS:
         add("pair of races", "comparison-lookup-outside-no-key-race-of-5-vs-one-commit", {"done 5 times", "done once"});
         add("designs", "design-guarantees-delete-full", {"What each design survives", "synchronous FULL"});
         add("retention", "retention-1h-window-24h-retry-after-3h", {"A retry after 3 h creates a second job.", "Design: effect"});
-        add("commit", "commit-delete-full-cut-after-reply", {"DELETE with synchronous=FULL", "Each circle"});
+        add("commit", "commit-delete-full-cut-after-reply", {"DELETE with synchronous=FULL", "Each circle", "safe"});
     }
     /// Set RETRYLAB_PICTURES to a folder to see them.
     SLOW void everyPageHasAUsableFigure()
@@ -181,10 +238,74 @@ private Q_SLOTS:
             const PrintedFigure printed(figure);
             QVERIFY(!figure.title().isEmpty());
             QCOMPARE(firstOverlapOrCut(figure), "");
-            QCOMPARE_GE(printed.smallestPoints, preset == FigurePreset::Page ? 7 : 5.5);
+            QCOMPARE_GE(printed.smallestPoints, preset == FigurePreset::Page ? PrintedFigure::leastPoints : 5.5);
             QVERIFY(preset != FigurePreset::Page || printed.heightMm <= FigureOptions::pageHeightMm);
             for (const QString &text : language == "en" ? englishTexts : QStringList())
                 QVERIFY2(printed.names(text), qPrintable(text));
+        }
+    }
+
+    void everyPartIsLegibleOnAPage_data()
+    {
+        QTest::addColumn<QString>("name");
+        QTest::addColumn<QString>("language");
+        Sample sample = Sample::of({"two relays, ko", "pair of five, en"});
+        for (const QString name : {"run",
+                                   "five clients",
+                                   "race",
+                                   "duplicated message",
+                                   "two relays",
+                                   "payment",
+                                   "power cut",
+                                   "power cut with an outbox",
+                                   "kill points",
+                                   "level grid",
+                                   "level grid with an outbox",
+                                   "traffic",
+                                   "long traffic",
+                                   "traffic pair",
+                                   "pair",
+                                   "pair of five",
+                                   "pair of races",
+                                   "pair of payments",
+                                   "designs",
+                                   "retention",
+                                   "commit"}) {
+            for (const QString &language : Language::all())
+                sample.newRow(name + ", " + language) << name << language;
+        }
+    }
+    SLOW EXHAUSTIVE void everyPartIsLegibleOnAPage()
+    {
+        QFETCH(QString, name);
+        QFETCH(QString, language);
+        Language::use(language);
+        FigureContent content = printedContentNamed(name);
+        QString problems = printingProblem({content, optionsFor(content)}, "usual");
+        problems += printingProblem({content, {.parts = content.parts()}}, "all");
+        for (const FigurePart part : content.parts())
+            problems += printingProblem({content, {.parts = {part}}}, figurePartId(part));
+        constexpr qsizetype moments = 12;
+        for (qsizetype i = 1; content.run && i < moments; ++i) {
+            content.position = content.run->events.size() * i / moments;
+            problems += printingProblem({content, {.parts = {FigurePart::Diagram}}}, QString("moment %1").arg(i));
+        }
+        QVERIFY2(problems.isEmpty(), qPrintable(problems));
+    }
+
+    void noCaptionLiesOverAProcess()
+    {
+        for (const Experiment &experiment : {duplicatedMessage(), twoRelays(), race(u"lookup-outside")}) {
+            const TraceLayout layout(buildTrace(record(experiment)), TraceFont(FigureLook(Scheme::Light).font), 600);
+            for (int row = 0; row < layout.trace().rows.size(); ++row) {
+                const TraceRow &own = layout.trace().rows[row];
+                for (const TraceBar &bar : layout.cellOf(own).isAcross ? QList<TraceBar>() : own.bars) {
+                    const auto coversBar = [x = layout.laneX(bar.lane)](const TraceLayout::Text &text) {
+                        return text.rect.left() < x && x < text.rect.right();
+                    };
+                    QVERIFY2(std::ranges::none_of(layout.row(row).texts, coversBar), qPrintable(own.caption));
+                }
+            }
         }
     }
 
@@ -202,13 +323,14 @@ private Q_SLOTS:
         QCOMPARE(PrintedFigure(exported).text.count("aboxisonecommit"), 2);
     }
 
-    void eachRunOfAPairHasItsOwnJobs()
+    void eachRunOfAPairHasItsOwnTablesAndNamedLanes()
     {
         const FigureContent content = pairOf(killed(u"effect-first", 5), killed(u"one-commit", 5));
         for (const FigurePreset preset : {FigurePreset::Page, FigurePreset::Slide, FigurePreset::Column}) {
             const PairWords words(Figure(content, optionsFor(content, preset)));
             QCOMPARE(words.isSideBySide(), preset != FigurePreset::Column);
-            QCOMPARE(words.counts("payload"), (QList<qsizetype>{1, 1}));
+            for (const char *title : {"jobs", "requests", "client 1", "worker", "database"})
+                QCOMPARE(words.counts(title), (QList<qsizetype>{1, 1}));
             QCOMPARE(words.counts("+ 4 more rows (2 duplicated or lost)"),
                      (QList<qsizetype>{preset == FigurePreset::Slide ? 1 : 0, 0}));
         }

@@ -8,13 +8,16 @@
 
 #include <QPainter>
 
+#include <algorithm>
 #include <cmath>
 
 namespace retrylab {
 
 namespace {
 constexpr qreal kLeastPrintedDiagramWidth = 28; ///< In lines of text.
-constexpr qreal kMostPrintedDiagramScale = 1.2;
+// A diagram's smallest text has 3/4 of the usual size. At this width in font sizes, that is above 8 pt on a page.
+constexpr qreal kPrintedDiagramWidth = 41;
+constexpr qreal kMostPrintedDiagramScale = 1.36;
 } // namespace
 
 DiagramBlock::DiagramBlock(const FigureLook &look, SystemDiagram diagram)
@@ -41,7 +44,8 @@ qreal DiagramBlock::wantedWidth() const
 
 qreal DiagramBlock::heightFor(qreal width)
 {
-    m_scene = layOutDiagram(m_diagram, m_font, {.size = {width, 0}, .maxScale = kMostPrintedDiagramScale}).scene;
+    const qreal scale = std::clamp(width / (kPrintedDiagramWidth * m_look.font.pixelSize()), 1.0, kMostPrintedDiagramScale);
+    m_scene = layOutDiagram(m_diagram, m_font, {.size = {width, 0}, .minScale = scale, .maxScale = scale}).scene;
     return std::ceil(m_scene.pixelSize().height());
 }
 

@@ -47,8 +47,8 @@ public:
     virtual qreal wantedWidth() const { return 0; }
     /// The width below which its content has to wrap.
     virtual qreal preferredWidth() const { return wantedWidth(); }
-    /// A block that scales its own text wraps instead of going below this.
-    virtual void setMinTextScale(qreal) {}
+    /// Lowers wantedWidth(), if the block can wrap or stack its content.
+    virtual void makeNarrow() {}
     /// A trace spaces its rows, and an overview scales itself, to come close to this height. 0: any.
     virtual void setWantedHeight(qreal) {}
     virtual void setDensity(FigureDensity) {}

@@ -9,8 +9,7 @@ namespace retrylab {
 namespace {
 
 constexpr qsizetype kMaxRowsBesidePanels = 30; ///< Two columns cannot continue on another page.
-constexpr qreal kMinShareOfLegibleWidth = 0.9;
-constexpr qreal kMinSideGaps = 22; ///< The width for a panel that wraps to any, in gaps.
+constexpr qreal kMinSideGaps = 22;             ///< The width for a panel that wraps to any, in gaps.
 
 } // namespace
 
@@ -50,7 +49,7 @@ qreal RunBlock::heightFor(qreal width)
     Arrangement best;
     qreal lowest = place(width, best);
     for (std::size_t count = 1; m_allowsColumns && count < m_parts.size(); ++count) {
-        if (width - sideWidth(count) < m_trace->legibleWidth() * kMinShareOfLegibleWidth)
+        if (width - sideWidth(count) < m_trace->legibleWidth())
             break;
         for (const bool keepsLeftColumn : {false, true}) {
             if (const qreal height = place(width, {count, keepsLeftColumn}); height < lowest) {

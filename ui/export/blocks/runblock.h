@@ -13,7 +13,6 @@ public:
 
     qreal heightFor(qreal width) override;
     qreal wantedWidth() const override;
-    void setMinTextScale(qreal scale) override { m_trace->setMinTextScale(scale); }
     void setDensity(FigureDensity density) override;
     QList<PageBreak> pageBreaks() const override { return m_hasColumns ? QList<PageBreak>() : pageBreaksOf(m_parts); }
     void paint(QPainter &painter, const QRectF &area) override { paintPart(painter, area, 0, area.height()); }

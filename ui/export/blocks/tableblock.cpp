@@ -86,7 +86,7 @@ void TableBlock::separateColumns()
     m_wanted = std::max(m_wanted, qreal(m_rowTitles + std::accumulate(m_natural.begin(), m_natural.end(), 0)));
 }
 
-void TableBlock::setMinTextScale(qreal)
+void TableBlock::makeNarrow()
 {
     if (!m_mayWrap)
         return;

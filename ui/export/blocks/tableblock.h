@@ -28,7 +28,7 @@ public:
     void allowWrapping() { m_mayWrap = true; }
     /// Widens the gaps between the columns, for reading from a distance.
     void separateColumns();
-    void setMinTextScale(qreal scale) override;
+    void makeNarrow() override;
     qreal heightFor(qreal width) override;
     qreal wantedWidth() const override { return m_wanted; }
     void setDensity(FigureDensity density) override { m_isTight = density != FigureDensity::Usual; }

@@ -14,13 +14,14 @@ namespace retrylab {
 
 namespace {
 
-constexpr qreal kMinOverviewWidth = 28;   ///< In lines of text.
-constexpr qreal kCaptionColumnWidth = 26; ///< Beside thin lanes, in units of the font size.
-constexpr qreal kRaceWidth = 34;          ///< Of two columns, in the same units.
+constexpr qreal kMinOverviewWidth = 28;  ///< In lines of text.
+constexpr qreal kPrintedCaptionRoom = 8; ///< In units of the font size. On paper, wrapped captions are better than thin lanes.
+constexpr qreal kRaceWidth = 34;         ///< Of two columns, in the same units.
 constexpr qreal kPrintedPitch = 1.55, kTightPitch = 1.35;
-// A pair that is wider would be printed below 7 pt, and one that is higher would not fit on a page. In pixels.
-constexpr qreal kMaxPairWidth = 756, kMaxPairHeight = 1'100;
-constexpr std::size_t kPicturePart = 2; ///< Among the parts of a compared run, after its title and its detail.
+// A pair that is wider would be printed below 8 pt, and one that is higher would not fit on a page. In pixels.
+constexpr qreal kMaxPairWidth = 660, kMaxPairHeight = 1'000;
+constexpr qreal kMinSlidePairWidth = 756; ///< From here on, any two traces can stand side by side.
+constexpr std::size_t kPicturePart = 2;   ///< Among the parts of a compared run, after its title and its detail.
 
 /// The sentence about the first difference, after a sample of the line that marks it in the traces.
 class DifferenceKeyBlock : public FigureBlock
@@ -87,8 +88,7 @@ qreal TimelineBlock::legibleWidth() const
         return wantedWidth();
     if (!m_trace->columns.isEmpty())
         return kRaceWidth * m_traceFont.size();
-    const qreal withThinLanes = (kCaptionColumnWidth + qreal(m_trace->lanes.size())) * m_traceFont.size();
-    return std::min(withThinLanes, TraceLayout::wideWidth(m_trace->lanes, m_traceFont));
+    return TraceLayout::wideWidth(m_trace->lanes, m_traceFont, kPrintedCaptionRoom);
 }
 
 qreal TimelineBlock::wantedWidth() const
@@ -103,9 +103,10 @@ qreal TimelineBlock::overviewHeight() const
 
 TraceLayout TimelineBlock::layOut(const RunTrace &trace, qreal width) const
 {
-    TraceLayout layout(trace, m_traceFont, width, m_isTight ? kTightPitch : kPrintedPitch);
+    const qreal pitch = m_isTight ? kTightPitch : kPrintedPitch;
     if (m_wantedHeight <= 0)
-        return layout;
+        return {trace, m_traceFont, width, pitch, {}, kPrintedCaptionRoom};
+    const TraceLayout layout(trace, m_traceFont, width, pitch);
     return {trace, m_traceFont, width, layout.pitchFor(m_wantedHeight - overviewHeight())};
 }
 
@@ -113,7 +114,7 @@ qreal TimelineBlock::heightFor(qreal width)
 {
     if (m_overview)
         m_scene = m_overview(
-            m_sceneFont, {.size = {width, m_trace ? 0 : std::floor(m_wantedHeight)}, .minScale = m_isTight ? 1 : m_minTextScale});
+            m_sceneFont, {.size = {width, m_trace ? 0 : std::floor(m_wantedHeight)}, .minScale = m_wantedHeight > 0 ? 0.0 : 1.0});
     const qreal above = overviewHeight();
     if (!m_trace)
         return above;
@@ -188,15 +189,8 @@ qreal ComparisonBlock::sideBySideWidth() const
 
 qreal ComparisonBlock::wantedWidth() const
 {
-    return sideBySideWidth() <= kMaxPairWidth && !m_isInColumn ? kMaxPairWidth
-                                                               : std::max(m_runs[0]->wantedWidth(), m_runs[1]->wantedWidth());
-}
-
-void ComparisonBlock::setMinTextScale(qreal scale)
-{
-    m_isInColumn = true;
-    for (TimelineBlock *run : m_runs)
-        run->setMinTextScale(scale);
+    return sideBySideWidth() <= kMaxPairWidth && !m_isNarrow ? kMaxPairWidth
+                                                             : std::max(m_runs[0]->wantedWidth(), m_runs[1]->wantedWidth());
 }
 
 void ComparisonBlock::setDensity(FigureDensity density)
@@ -209,7 +203,7 @@ void ComparisonBlock::setDensity(FigureDensity density)
 qreal ComparisonBlock::heightFor(qreal width)
 {
     // A slide is wide and low, so wrapped captions side by side serve it better than two slides.
-    const bool hasRoom = width >= std::min(sideBySideWidth(), m_prefersColumns ? kMaxPairWidth : sideBySideWidth()) ||
+    const bool hasRoom = width >= sideBySideWidth() || (m_prefersColumns && width >= kMinSlidePairWidth) ||
                          (m_wantedHeight > 0 && width > 2 * m_wantedHeight);
     if (const qreal height = hasRoom ? place(width, false) : 0;
         hasRoom && height <= (m_wantedHeight > 0 ? m_wantedHeight : kMaxPairHeight))

@@ -29,13 +29,12 @@ public:
     void setFirstDifference(int event);
     /// Outlines the last row that has happened at this position.
     void setCursor(qsizetype position) { m_state.cursorRow = m_trace ? m_trace->rowAt(position) : -1; }
-    /// The least width at which few captions wrap.
+    /// The least width at which few captions wrap, and the lanes have their whole titles.
     qreal legibleWidth() const;
     qsizetype rowCount() const { return m_trace ? m_trace->rows.size() : 0; }
 
     qreal heightFor(qreal width) override;
     qreal wantedWidth() const override;
-    void setMinTextScale(qreal scale) override { m_minTextScale = scale; }
     void setWantedHeight(qreal height) override { m_wantedHeight = height; }
     void setDensity(FigureDensity density) override { m_isTight = density != FigureDensity::Usual; }
     QList<PageBreak> pageBreaks() const override;
@@ -52,7 +51,7 @@ private:
     Overview m_overview;
     std::optional<RunTrace> m_trace;
     TraceState m_state;
-    qreal m_minTextScale = 0, m_wantedHeight = 0;
+    qreal m_wantedHeight = 0;
     bool m_isTight = false;
     Scene m_scene;
     std::optional<TraceLayout> m_layout;
@@ -69,7 +68,7 @@ public:
 
     qreal heightFor(qreal width) override;
     qreal wantedWidth() const override;
-    void setMinTextScale(qreal scale) override;
+    void makeNarrow() override { m_isNarrow = true; }
     void setWantedHeight(qreal height) override { m_wantedHeight = height; }
     void setDensity(FigureDensity density) override;
     QList<PageBreak> pageBreaks() const override { return m_isStacked ? pageBreaksOf(m_parts) : QList<PageBreak>(); }
@@ -85,7 +84,7 @@ private:
     PlacedBlocks m_parts; ///< The title, detail, picture and any tables of each run, and then the sentence.
     std::array<TimelineBlock *, 2> m_runs{};
     qreal m_wantedHeight = 0;
-    bool m_isStacked = false, m_isInColumn = false, m_prefersColumns = false;
+    bool m_isStacked = false, m_isNarrow = false, m_prefersColumns = false;
 };
 
 } // namespace retrylab

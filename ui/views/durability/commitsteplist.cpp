@@ -30,7 +30,7 @@ void CommitStepList::addCut(StepList::Section &section, int cut)
     if (m_shown.outcomes == OfEveryCut || (m_shown.outcomes == OfThisCut && isCurrent)) {
         const Verdict worst = m_shown.analysis->cuts[cut].worst();
         //: It stands between fsyncs, and must not read as their count.
-        const QString word = worst == Verdict::Once ? tr("done once") : verdictWord(worst);
+        const QString word = worst == Verdict::Once ? tr("safe") : verdictWord(worst);
         point.note = {word, isBad(worst) ? StepList::Note::Style::Bad : StepList::Note::Style::Good};
         point.description += u' ' + tr("Worst outcome: %1.").arg(point.note.text);
     }

@@ -17,6 +17,7 @@ namespace {
 constexpr std::array kGridPitches{2.6, 2.0, 1.6, 1.3, 1.05, 0.85};
 constexpr qreal kGridGap = 1, kResultScale = 1.35, kResultHeight = 1.6, kLegendPitch = 1.2, kStripPitch = 1.5;
 constexpr qreal kMinCellsHeight = 2.7, kMaxCellsHeight = 11, kWidthForTotals = 24;
+constexpr qreal kCellShare = 0.9; ///< Of the pitch.
 constexpr qsizetype kMaxGridCells = 500, kMaxCaptionLines = 12;
 
 } // namespace
@@ -44,6 +45,14 @@ TrafficGrids::TrafficGrids(QList<TrafficSummary> runs, const SceneFont &font, qr
     }
     Scene unused;
     m_legendHeight = addLegend(unused, 0, legend(), notes(expectedRequests > 0 ? 1 : 2));
+}
+
+void TrafficGrids::keepSignsLegible()
+{
+    for (const TrafficSummary &run : std::as_const(m_runs)) {
+        for (const RequestCell &cell : run.cells)
+            m_leastPitch = std::max(m_leastPitch, signWidth(cell) / kCellShare);
+    }
 }
 
 /// With expected requests, the layout is that of a run under way, even at its end.
@@ -87,7 +96,8 @@ TrafficGrids::Geometry TrafficGrids::geometryFor(qreal height) const
     const qsizetype requests = std::max({m_runs.constFirst().cells.size(), m_runs.constLast().cells.size(), m_expectedRequests});
     for (std::size_t step = isFinal() || m_expectedRequests > 0 ? 0 : 2;; ++step) {
         const std::size_t size = std::min(step, kGridPitches.size() - 1);
-        Geometry grid{.pitch = m_font.em() * kGridPitches[size], .requestsPerCell = qsizetype(1) << (step - size)};
+        Geometry grid{.pitch = std::max(m_leastPitch, m_font.em() * kGridPitches[size]),
+                      .requestsPerCell = qsizetype(1) << (step - size)};
         const qsizetype cells = (requests + grid.requestsPerCell - 1) / grid.requestsPerCell;
         grid.columns = std::max<qsizetype>(1, qsizetype(m_columnWidth / grid.pitch));
         grid.lines = (cells + grid.columns - 1) / grid.columns;
@@ -193,11 +203,17 @@ void TrafficGrids::addCaption(Scene &scene, qsizetype run, qreal top) const
         .toolTip = QStringList{caption.title, caption.settings, describeScore(m_runs[run].score)}.join(u'\n')};
 }
 
+/// The side of the smallest cell whose sign has the usual size.
+qreal TrafficGrids::signWidth(const RequestCell &cell) const
+{
+    return std::max(m_font.em() * 0.95, m_font.width(cellSign(cell), sceneTone(stateTone(cell.state))));
+}
+
 SceneShape TrafficGrids::cellShape(const RequestCell &cell, const QRectF &rect) const
 {
     SceneShape shape{cell.state == RequestState::Duplicated ? SceneShape::Kind::Bar : SceneShape::Kind::Cell,
                      sceneTone(stateTone(cell.state)), rect, cellSign(cell)};
-    shape.textScale = std::min(1.5, rect.width() / std::max(m_font.em() * 0.95, m_font.width(shape.text, shape.tone)));
+    shape.textScale = std::min(1.5, rect.width() / signWidth(cell));
     return shape;
 }
 
@@ -210,8 +226,8 @@ void TrafficGrids::addCells(Scene &scene, qsizetype run, qreal top, const Geomet
         const auto worst = std::ranges::max_element(first, first + std::min(grid.requestsPerCell, cells.end() - first), {},
                                                     &RequestCell::state);
         const qsizetype line = place / grid.columns, column = place % grid.columns;
-        SceneShape shape = cellShape(
-            *worst, QRectF(origin + QPointF(qreal(column), qreal(line)) * grid.pitch, QSizeF(0.9, 0.9) * grid.pitch));
+        SceneShape shape = cellShape(*worst, QRectF(origin + QPointF(qreal(column), qreal(line)) * grid.pitch,
+                                                    QSizeF(kCellShare, kCellShare) * grid.pitch));
         if (run + 1 == m_runs.size())
             shape.source.row = int(worst - cells.begin());
         scene.shapes << shape;
@@ -233,13 +249,14 @@ qreal TrafficGrids::addLegend(Scene &scene, qreal top, const QList<RequestCell> 
     qreal x = 1, y = top + pitch * 0.65;
     for (const RequestCell &cell : cells) {
         const QString name = legendName(cell.state);
-        if (x + pitch + m_font.width(name) > m_width) {
+        const qreal indent = signWidth(cell) + em / 4;
+        if (x + indent + m_font.width(name) > m_width) {
             x = 1;
             y += pitch;
         }
-        scene.shapes << cellShape(cell, QRectF(x, y - em * 0.475, em * 0.95, em * 0.95))
-                     << m_font.label(name, Tone::Dim, x + pitch, y);
-        x += pitch + m_font.width(name) + em * 0.7;
+        scene.shapes << cellShape(cell, QRectF(x, y - em * 0.475, signWidth(cell), em * 0.95))
+                     << m_font.label(name, Tone::Dim, x + indent, y);
+        x += indent + m_font.width(name) + em * 0.7;
     }
     for (const QString &note : notes) {
         if (x + m_font.width(note) + em > m_width) {

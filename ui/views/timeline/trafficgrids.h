@@ -14,6 +14,8 @@ public:
     TrafficGrids(QList<TrafficSummary> runs, const SceneFont &font, qreal width, qsizetype expectedRequests = 0,
                  bool invitesClicks = false);
 
+    /// For print: no cell is so small that its sign has to shrink.
+    void keepSignsLegible();
     qreal minHeight() const;
     /// With cells that are as large as is useful.
     qreal preferredHeight() const;
@@ -38,6 +40,7 @@ private:
     qreal captionHeight() const;
     void addCaption(Scene &scene, qsizetype run, qreal top) const;
     void addCells(Scene &scene, qsizetype run, qreal top, const Geometry &grid) const;
+    qreal signWidth(const RequestCell &cell) const;
     SceneShape cellShape(const RequestCell &cell, const QRectF &rect) const;
     QStringList notes(qsizetype requestsPerCell) const;
     /// Returns its height.
@@ -48,7 +51,7 @@ private:
     QList<TrafficCaption> m_captions;
     QStringList m_sharedLines; ///< The settings of both runs of a pair, above their captions.
     const SceneFont &m_font;
-    qreal m_width, m_columnWidth, m_legendHeight = 0;
+    qreal m_width, m_columnWidth, m_legendHeight = 0, m_leastPitch = 0;
     qsizetype m_titleLines = 1, m_settingLines = 0, m_totalLines = 1;
     bool m_wrapsTotals = false;
     bool m_invitesClicks;

@@ -43,7 +43,9 @@ Scene layOutTraffic(const TimelineModel &model, const SceneFont &font, const Sce
         while (scene.scale > kSmallestScale && !fits(0))
             scene.scale *= kShrinkStep;
     }
-    const TrafficGrids grids = layOutGrids();
+    TrafficGrids grids = layOutGrids();
+    if (!options.hasHeight())
+        grids.keepSignsLegible();
     scene.size = QSizeF(options.size.width() / scene.scale,
                         options.hasHeight() ? options.size.height() / scene.scale : extra + grids.preferredHeight());
     if (hasHistogram)

@@ -18,7 +18,7 @@ using TraceStyle = TraceFont::Style;
 
 // In units of the font size.
 constexpr qreal kTraceLine = 1.25, kTraceHeader = 1.55, kTraceTextGap = 0.6, kCaptionIndent = 0.95, kThinLanePitch = 1.05;
-constexpr qreal kLaneTitleGap = 0.8, kMinCaptionRoom = 12, kRoomyCaption = 21, kMaxLaneSpread = 2.2, kChangePadding = 0.9;
+constexpr qreal kLaneTitleGap = 0.8, kRoomyCaption = 21, kMaxLaneSpread = 2.2, kChangePadding = 0.9;
 constexpr qreal kShortTitleGap = 0.22, kMaxThinLanesShare = 0.4;
 constexpr qreal kMinThirdColumn = 13, kColumnGap = 0.25, kColumnBarInset = 0.9, kColumnBarPitch = 0.8, kColumnArrowRoom = 1.3;
 
@@ -113,10 +113,10 @@ private:
 
 } // namespace
 
-TraceLayout::TraceLayout(RunTrace trace, TraceFont font, qreal width, qreal pitch, const RunTrace &expected)
+TraceLayout::TraceLayout(RunTrace trace, TraceFont font, qreal width, qreal pitch, const RunTrace &expected, qreal captionRoom)
     : m_trace(std::move(trace)), m_font(std::move(font)), m_width(width), m_rowHeight(std::floor(pitch * m_font.size())),
       m_columnCount(fittingColumnCount(m_trace, width / m_font.size())),
-      m_isThin(m_columnCount == 0 && width < wideWidth(m_trace.lanes, m_font)), m_rowTops{0}
+      m_isThin(m_columnCount == 0 && width < wideWidth(m_trace.lanes, m_font, captionRoom)), m_rowTops{0}
 {
     m_namesActors = m_isThin && std::ranges::count_if(m_trace.lanes, std::not_fn(&TraceLane::storesData)) > 2;
     m_actorWidth = m_font.width(TimelineText::tr("worker %1").arg(8));
@@ -137,9 +137,9 @@ TraceLayout::TraceLayout(RunTrace trace, TraceFont font, qreal width, qreal pitc
     }
 }
 
-qreal TraceLayout::wideWidth(const QList<TraceLane> &lanes, const TraceFont &font)
+qreal TraceLayout::wideWidth(const QList<TraceLane> &lanes, const TraceFont &font, qreal captionRoom)
 {
-    qreal width = kMinCaptionRoom * font.size();
+    qreal width = captionRoom * font.size();
     for (const TraceLane &lane : lanes)
         width += laneWidth(lane, font);
     return width;
@@ -202,7 +202,7 @@ void TraceLayout::placeLanes()
         return placeThinLanes();
     // Room that the captions do not need makes the arrows longer.
     const auto actors = std::ranges::count_if(lanes, std::not_fn(&TraceLane::storesData));
-    const qreal spare = m_width - wideWidth(lanes, m_font) - (kRoomyCaption - kMinCaptionRoom) * unit;
+    const qreal spare = m_width - wideWidth(lanes, m_font, kRoomyCaption);
     const qreal spread = std::clamp(spare / qreal(std::max<qsizetype>(1, actors)), 0.0, kMaxLaneSpread * unit);
     qreal left = 0.2 * unit, right = m_width;
     for (int lane = 0; lane < actors; ++lane) {
@@ -296,6 +296,10 @@ qreal TraceLayout::captionX(const TraceRow &row) const
         lane = int(lanes.size()) - 1;
     else if (lanes[lane].storesData() || row.kind == TraceRow::Kind::State || row.kind == TraceRow::Kind::PowerCut)
         lane = std::min(1, int(lanes.size()) - 1);
+    for (const TraceBar &bar : row.bars) { // No text lies over another process.
+        if (std::max(bar.above, bar.below) != TraceBar::State::Idle)
+            lane = std::max(lane, bar.lane);
+    }
     return m_laneX[lane] + kCaptionIndent * m_font.size();
 }
 

@@ -17,6 +17,8 @@ class TraceLayout
 public:
     /// The height of a row, as a multiple of the font size.
     static constexpr qreal minPitch = 1.3, usualPitch = 1.65, maxPitch = 1.9;
+    /// The least width for captions between lanes that are not thin, in the same unit.
+    static constexpr qreal usualCaptionRoom = 12;
 
     struct Text
     {
@@ -42,9 +44,10 @@ public:
     };
 
     /// The rows of `expected`, a later state of the same trace, keep the heights that they will need.
-    TraceLayout(RunTrace trace, TraceFont font, qreal width, qreal pitch = usualPitch, const RunTrace &expected = {});
+    TraceLayout(RunTrace trace, TraceFont font, qreal width, qreal pitch = usualPitch, const RunTrace &expected = {},
+                qreal captionRoom = usualCaptionRoom);
     /// With these lanes, a narrower layout has thin ones.
-    static qreal wideWidth(const QList<TraceLane> &lanes, const TraceFont &font);
+    static qreal wideWidth(const QList<TraceLane> &lanes, const TraceFont &font, qreal captionRoom);
     /// The pitch at which the trace is `height` high, or the nearest that is allowed.
     qreal pitchFor(qreal height) const;
 

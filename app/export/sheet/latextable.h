@@ -1,0 +1,17 @@
+#pragma once
+
+#include <QStringList>
+
+namespace retrylab {
+
+struct LatexColumn
+{
+    QStringList cells; ///< Plain text. The first is the title.
+    bool hasNumbers = false;
+};
+
+/// A table that fits the text of a default article, after a comment that names its packages. A wide table is set in 8 pt and
+/// wraps. If that is not enough, its further columns continue below, each time after the first one.
+QString latexTable(const QList<LatexColumn> &columns);
+
+} // namespace retrylab
