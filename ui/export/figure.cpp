@@ -47,7 +47,7 @@ constexpr double kPixelsPerMm = 96 / 25.4;
 constexpr qreal kSmallestPageScale = 8.05 / 9, kSmallestColumnScale = 7.05 / 9;
 constexpr qreal kSlideLines = 50; ///< The least width of a slide, in lines of text.
 constexpr qreal kWideningStep = 1.04;
-constexpr qreal kNearlyHalfPage = 1.2; ///< A figure that stays higher than so many half pages keeps its usual spacing.
+constexpr qreal kNearlyHalfPage = 1.4; ///< A figure that stays higher than so many half pages keeps its usual spacing.
 constexpr int kSlideTableRows = 6, kTrafficTableRows = 6;
 constexpr std::array kParts{FigurePart::KillPointResults, FigurePart::Periods, FigurePart::Rail, FigurePart::Inside,
                             FigurePart::Diagram, FigurePart::Timeline, FigurePart::Tables, FigurePart::Matrix,
@@ -288,10 +288,12 @@ void Figure::layOut(const FigureOptions &options, bool showsRun)
     m_size.setWidth(width);
     m_margin = m_look.em() * (isWholeSlide ? 1.2 : 0.4);
     const qreal widest = width / (isColumn || options.isSlide ? kSmallestColumnScale : kSmallestPageScale) - 2 * m_margin;
-    qreal inner = options.isSlide ? m_look.em() * kSlideLines : isColumn ? widest : width - 2 * m_margin;
+    qreal inner = options.isSlide ? m_look.em() * kSlideLines : width - 2 * m_margin;
     for (const PlacedBlock &one : m_blocks) {
-        if (isColumn || (!options.isSlide && one.block->wantedWidth() > widest))
+        if (isColumn || (!options.isSlide && one.block->wantedWidth() > widest)) {
             one.block->makeNarrow();
+            inner = std::max(inner, widest);
+        }
         inner = std::max(inner, one.block->wantedWidth());
     }
     if (options.isSlide) {
@@ -464,7 +466,7 @@ void Figure::addTwoRuns(const FigureContent &content, const QList<FigurePart> &p
         };
         std::array<std::unique_ptr<FigureBlock>, 2> tables;
         for (std::size_t side = 0; parts.contains(FigurePart::Tables) && side < tables.size(); ++side)
-            tables[side] = comparedTablesBlock(shown[side].latest());
+            tables[side] = tablesBlock(shown[side].latest(), {.showsAnnotations = false});
         add(std::make_unique<ComparisonBlock>(m_look, clock, content.columns, comparisonText(shown[0].latest(), shown[1].latest()).headings,
                                               std::array{detailOf(shown[0]), detailOf(shown[1])}, std::move(tables)));
     }
@@ -487,17 +489,6 @@ std::unique_ptr<FigureBlock> Figure::tablesBlock(const Moment &moment, RunTableO
     std::vector<std::unique_ptr<FigureBlock>> tables;
     for (const ShownTable::Which table : ShownTable::askedAbout(Counted::Jobs, moment))
         tables.push_back(makeRunTableBlock(m_look, table, moment, options));
-    return std::make_unique<RowBlock>(m_look, std::move(tables));
-}
-
-/// It has half the width. Of several requests, only the jobs have room to name their writers.
-std::unique_ptr<FigureBlock> Figure::comparedTablesBlock(const Moment &moment) const
-{
-    if (!hasSeveralOperations(moment.experiment()))
-        return tablesBlock(moment, {.showsAnnotations = false});
-    std::vector<std::unique_ptr<FigureBlock>> tables;
-    for (const ShownTable::Which table : ShownTable::askedAbout(Counted::Jobs, moment))
-        tables.push_back(makeRunTableBlock(m_look, table, moment, {.maxRows = m_maxRunRows, .showsAnnotations = table == ShownTable::Which::Jobs}));
     return std::make_unique<RowBlock>(m_look, std::move(tables));
 }
 

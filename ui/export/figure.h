@@ -85,7 +85,6 @@ private:
     void addVerdict(const Moment &moment, int request);
     void addWhy(const Recording &run, const Moment &moment, int request);
     std::unique_ptr<FigureBlock> tablesBlock(const Moment &moment, RunTableOptions options) const;
-    std::unique_ptr<FigureBlock> comparedTablesBlock(const Moment &moment) const;
     void addEndings(const QList<ScheduleClass> &endings);
     void addMatrix(const FigureContent &content);
     void addLevels(QList<SettingResult> cells, bool isMasked);

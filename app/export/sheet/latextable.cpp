@@ -21,7 +21,7 @@ constexpr double kMaxLinesOnOnePage = 30;
 
 struct SizedColumn : LatexColumn
 {
-    double natural = 0, least = 0;
+    double natural = 0, least = 0, mean = 0;
     double width = 0;
 
     explicit SizedColumn(const LatexColumn &column) : LatexColumn(column)
@@ -29,6 +29,7 @@ struct SizedColumn : LatexColumn
         for (const QString &cell : std::as_const(cells)) {
             natural = std::max(natural, latexWidth(cell));
             least = std::max(least, widestLatexWord(cell));
+            mean += latexWidth(cell) / double(cells.size());
         }
         least = std::min(std::max(least, natural * kProseShare), kMaxUnbrokenWord);
         width = natural;
@@ -48,23 +49,23 @@ double totalWidth(const SizedColumns &columns, double SizedColumn::*width, doubl
 QList<SizedColumns> fittingGroups(const SizedColumns &columns)
 {
     QList<SizedColumns> groups;
+    QStringList names = columns.isEmpty() ? QStringList() : columns.constFirst().cells;
+    const SizedColumns repeated = columns.mid(0, names.removeDuplicates() > 0 ? 2 : 1);
     for (const SizedColumn &column : columns) {
         if (groups.isEmpty())
             groups.emplace_back();
         else if (totalWidth(groups.constLast() + SizedColumns{column}, &SizedColumn::least, kSmallColumnGap) > kSmallTableRoom)
-            groups.append(SizedColumns{columns.constFirst()});
+            groups << repeated;
         groups.last() << column;
     }
     return groups;
 }
 
-/// The widths of wrapped columns end up in proportion to the square roots of their natural ones, which keeps rows low.
+/// Wrapped columns get widths in proportion to the amounts of their text.
 void narrowToFit(SizedColumns &columns)
 {
     constexpr double step = 0.98;
-    const auto spare = [](const SizedColumn &column) {
-        return column.width > column.least ? column.width / std::sqrt(column.natural) : 0;
-    };
+    const auto spare = [](const SizedColumn &column) { return column.width > column.least ? column.width / column.mean : 0; };
     while (totalWidth(columns, &SizedColumn::width, kSmallColumnGap) > kSmallTableRoom) {
         SizedColumn &widest = *std::ranges::max_element(columns, {}, spare);
         widest.width = std::max(widest.least, widest.width * step);
@@ -83,9 +84,10 @@ bool needsPageBreaks(const SizedColumns &columns)
     return lines > kMaxLinesOnOnePage;
 }
 
-QString columnSpecification(const SizedColumn &column)
+/// Without fixed widths, the columns of a long table would line up only after a second run of LaTeX.
+QString columnSpecification(const SizedColumn &column, bool isLong)
 {
-    if (!column.wraps())
+    if (!column.wraps() && !isLong)
         return column.hasNumbers ? u"r"_s : u"l"_s;
     constexpr double precision = 1000;
     return uR"(>{\%1\arraybackslash}p{%2\linewidth})"_s.arg(column.hasNumbers ? u"raggedleft" : u"raggedright")
@@ -105,7 +107,7 @@ QString latexEnvironment(const SizedColumns &columns)
     const bool isLong = needsPageBreaks(columns);
     QString text = isLong ? u"\\begin{longtable}[l]{@{}"_s : u"\\noindent\\begin{tabular}{@{}"_s;
     for (const SizedColumn &column : columns)
-        text += columnSpecification(column);
+        text += columnSpecification(column, isLong);
     text += u"@{}}\n  \\toprule\n"_s + latexRow(columns, 0) + (isLong ? u"  \\midrule\\endhead\n"_s : u"  \\midrule\n"_s);
     for (qsizetype row = 1; row < columns.constFirst().cells.size(); ++row)
         text += latexRow(columns, row);
@@ -135,7 +137,7 @@ QString latexTable(const QList<LatexColumn> &columns)
         environments << latexEnvironment(group);
     }
     QString table = environments.join(u"\\par\\medskip\n"_s);
-    if (totalWidth(sized, &SizedColumn::natural, kUsualColumnGap) > kUsualTableRoom)
+    if (totalWidth(sized, &SizedColumn::natural, kUsualColumnGap) > kUsualTableRoom || table.contains(u"\\linewidth"))
         table = u"{\\footnotesize\\setlength{\\tabcolsep}{4pt}\n"_s + table + u"\\par}\n"_s;
     return packageComment(table) + table;
 }

@@ -10,8 +10,8 @@ struct LatexColumn
     bool hasNumbers = false;
 };
 
-/// A table that fits the text of a default article, after a comment that names its packages. A wide table is set in 8 pt and
-/// wraps. If that is not enough, its further columns continue below, each time after the first one.
+/// A table that fits the text of a default article, after a comment that names its packages. A wide or long table is set in 8 pt
+/// and wraps. If that is not enough, its further columns continue below, each time after those that name a row.
 QString latexTable(const QList<LatexColumn> &columns);
 
 } // namespace retrylab

@@ -16,7 +16,7 @@ namespace {
 /// The sign before a verdict is left out: few fonts of TeX have it, and the word says the same.
 QStringList latexWords(const QString &plain)
 {
-    static const QRegularExpression sign(u"^[○✓✗◐∅‼≠] "_s);
+    static const QRegularExpression sign(u"^[○✓✗◐∅‼≠–] "_s);
     QString text = QString::fromUtf8(plain.toUtf8()).normalized(QString::NormalizationForm_C);
     return text.remove(sign).remove(QChar::ReplacementCharacter).simplified().split(u' ');
 }

@@ -61,7 +61,7 @@ private Q_SLOTS:
         const auto packagesFor = [](const QList<QVariantList> &rows) { return latexOf(sheetOf(rows)).section('\n', 0, 0); };
         QCOMPARE(packagesFor({{"✗ failed"}}), "% \\usepackage{booktabs}");
         QCOMPARE(packagesFor({{QString("word ").repeated(40)}}), "% \\usepackage{booktabs, array}");
-        QCOMPARE(packagesFor(QList<QVariantList>(60, {1})), "% \\usepackage{booktabs, longtable}");
+        QCOMPARE(packagesFor(QList<QVariantList>(60, {1})), "% \\usepackage{booktabs, array, longtable}");
         QCOMPARE(packagesFor({{"한 번"}}), "% \\usepackage{booktabs, kotex}");
     }
 

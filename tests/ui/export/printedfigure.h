@@ -26,10 +26,10 @@ struct PrintedFigure
     }
 
     bool names(const QString &words) const { return text.contains(words.simplified().remove(u' '), Qt::CaseInsensitive); }
-    /// Empty if it fits half a page, is legible and has all these words.
-    QString problem(const QStringList &expected) const
+    /// Empty if it is low enough, is legible and has all these words.
+    QString problem(const QStringList &expected, double maxHeightMm = halfA4Mm) const
     {
-        if (heightMm > halfA4Mm || smallestPoints < leastPoints)
+        if (heightMm > maxHeightMm || smallestPoints < leastPoints)
             return QString("%1 mm high, with text of %2 pt").arg(heightMm, 0, 'f', 0).arg(smallestPoints, 0, 'f', 1);
         const auto missing = std::ranges::find_if_not(expected, [this](const QString &words) { return names(words); });
         return missing == expected.end() ? QString() : "does not name " + *missing;

@@ -11,6 +11,7 @@
 using namespace retrylab;
 
 /// The default figure of a kill, a power cut or a pair fits half an A4 page, with every row and the deciding settings.
+/// With an external service or a lease, a power cut or a pair may take a whole page.
 class TestHalfPage : public QObject
 {
     Q_OBJECT
@@ -27,8 +28,16 @@ class TestHalfPage : public QObject
         return experiment;
     }
 
+    static bool isLarge(const Recording &run)
+    {
+        const auto isService = [](const TraceLane &lane) { return lane.kind == TraceLane::Kind::Service; };
+        return std::ranges::any_of(buildTrace(run).lanes, isService) || run.experiment.design.id == u"in-progress-lease";
+    }
+
     void check(const QString &name, const FigureContent &content, const QList<Recording> &runs)
     {
+        const bool mayFillPage = isLarge(runs.constFirst()) && (content.clock || runs.constFirst().experiment.fault.cutsPower());
+        const double maxHeightMm = mayFillPage ? FigureOptions::pageHeightMm : PrintedFigure::halfA4Mm;
         for (const QString &language : Language::all()) {
             Language::use(language);
             QStringList expected;
@@ -47,9 +56,9 @@ class TestHalfPage : public QObject
             const QString label = QString("%1, %2").arg(name, language);
             if (const QString folder = qEnvironmentVariable("RETRYLAB_PICTURES"); !folder.isEmpty())
                 figureImage(figure, 2).save(folder + '/' + label + ".png");
-            if (const QString problem = PrintedFigure(figure).problem(expected); !problem.isEmpty())
+            if (const QString problem = PrintedFigure(figure).problem(expected, maxHeightMm); !problem.isEmpty())
                 m_problems << label + ": " + problem;
-            if (content.clock && !PairWords(figure).isSideBySide())
+            if (content.clock && !mayFillPage && !PairWords(figure).isSideBySide())
                 m_problems << label + ": not side by side";
         }
         Language::use("en");

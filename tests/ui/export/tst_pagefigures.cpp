@@ -210,7 +210,8 @@ private Q_SLOTS:
         add("traffic pair", "traffic-effect-first-kill-anywhere-3-clients-vs-one-commit",
             {both, "duplicated. After: 0 duplicated, 0 lost.", "Clients: 3"});
         add("pair", "comparison-effect-first-kill-before-insert-record-vs-one-commit", {both, "done twice", "done once"});
-        add("pair of five", "comparison-effect-first-kill-before-insert-record-5-clients-vs-one-commit", {both, "(written by)"});
+        add("pair of five", "comparison-effect-first-kill-before-insert-record-5-clients-vs-one-commit",
+            {both, "rid", "this request’s rows"});
         add("pair of races", "comparison-lookup-outside-no-key-race-of-5-vs-one-commit", {"done 5 times", "done once"});
         add("designs", "design-guarantees-delete-full", {"What each design survives", "synchronous FULL"});
         add("retention", "retention-1h-window-24h-retry-after-3h", {"A retry after 3 h creates a second job.", "Design: effect"});
@@ -329,7 +330,7 @@ private Q_SLOTS:
         for (const FigurePreset preset : {FigurePreset::Page, FigurePreset::Slide, FigurePreset::Column}) {
             const PairWords words(Figure(content, optionsFor(content, preset)));
             QCOMPARE(words.isSideBySide(), preset != FigurePreset::Column);
-            for (const char *title : {"jobs", "requests", "client 1", "worker", "database"})
+            for (const char *title : {"jobs", "requests", "client 1", "worker"})
                 QCOMPARE(words.counts(title), (QList<qsizetype>{1, 1}));
             QCOMPARE(words.counts("+ 4 more rows (2 duplicated or lost)"),
                      (QList<qsizetype>{preset == FigurePreset::Slide ? 1 : 0, 0}));

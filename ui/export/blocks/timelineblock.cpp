@@ -14,9 +14,9 @@ namespace retrylab {
 
 namespace {
 
-constexpr qreal kMinOverviewWidth = 28;  ///< In lines of text.
-constexpr qreal kPrintedCaptionRoom = 8; ///< In units of the font size. On paper, wrapped captions are better than thin lanes.
-constexpr qreal kRaceWidth = 34;         ///< Of two columns, in the same units.
+constexpr qreal kMinOverviewWidth = 28;    ///< In lines of text.
+constexpr qreal kPrintedCaptionRoom = 4.5; ///< In units of the font size. On paper, wrapped captions are better than thin lanes.
+constexpr qreal kRaceWidth = 34;           ///< Of two columns, in the same units.
 constexpr qreal kPrintedPitch = 1.55, kTightPitch = 1.35;
 // A pair that is wider would be printed below 8 pt, and one that is higher would not fit on a page. In pixels.
 constexpr qreal kMaxPairWidth = 660, kMaxPairHeight = 1'000;
@@ -184,7 +184,10 @@ ComparisonBlock::ComparisonBlock(const FigureLook &look, const RunAlignment &ali
 
 qreal ComparisonBlock::sideBySideWidth() const
 {
-    return 2 * std::max(m_runs[0]->legibleWidth(), m_runs[1]->legibleWidth()) + m_gap;
+    qreal widest = std::max(m_runs[0]->legibleWidth(), m_runs[1]->legibleWidth());
+    for (const PlacedBlock &part : m_parts)
+        widest = std::max(widest, part.block->preferredWidth());
+    return 2 * widest + m_gap;
 }
 
 qreal ComparisonBlock::wantedWidth() const

@@ -11,6 +11,7 @@ namespace retrylab {
 
 namespace {
 constexpr qreal kSmallestPitch = 7; ///< In pixels. Marks that would be closer are merged.
+constexpr qreal kStepLabelMargin = 3;
 }
 
 FileOpTrack::FileOpTrack(Design design, const QList<QList<FileOp>> &ops, const FaultPlace &kill)
@@ -61,6 +62,21 @@ void FileOpTrack::gather()
         collect(true);
 }
 
+/// A step with few operations still has room for its name.
+QList<qreal> FileOpTrack::edgesFor(qreal left, qreal pitch) const
+{
+    QList<qreal> edges{left};
+    for (qsizetype i = 0; i < m_marks.size(); ++i) {
+        edges << edges.constLast() + pitch;
+        const int step = m_marks[i].place.step;
+        if (i + 1 < m_marks.size() && m_marks[i + 1].place.step == step)
+            continue;
+        const qreal label = QFontMetricsF(font()).horizontalAdvance(stepLine(m_design.steps.value(step)));
+        left = edges.last() = std::max(edges.constLast(), left + label + 2 * kStepLabelMargin);
+    }
+    return edges;
+}
+
 FileOpTrack::Geometry FileOpTrack::geometry() const
 {
     Geometry g;
@@ -74,6 +90,9 @@ FileOpTrack::Geometry FileOpTrack::geometry() const
     }
     g.left += g.em;
     g.pitch = std::min(g.em * 2.2, (width() - g.left - g.em * 0.5) / std::max<qreal>(1, qreal(m_marks.size())));
+    while (g.pitch > 1 && edgesFor(g.left, g.pitch).constLast() > width())
+        g.pitch *= 0.97;
+    g.edges = edgesFor(g.left, g.pitch);
     g.laneTop = g.em * 1.25;
     g.laneHeight = g.em * 1.2;
     return g;
@@ -123,7 +142,7 @@ void FileOpTrack::paintEvent(QPaintEvent *)
                    tr("No file operation has been recorded."));
         return;
     }
-    const qreal right = g.x(m_marks.size() - 1) + g.pitch / 2;
+    const qreal right = g.edges.constLast();
     const qreal bottom = g.laneTop + qreal(g.lanes.size()) * g.laneHeight;
     for (FileRole role : g.lanes) {
         p.setPen(c.dim);
@@ -137,17 +156,14 @@ void FileOpTrack::paintEvent(QPaintEvent *)
         qsizetype end = first + 1;
         while (end < m_marks.size() && m_marks[end].place.step == m_marks[first].place.step)
             ++end;
-        const qreal from = g.left + qreal(first) * g.pitch;
-        const qreal to = g.left + qreal(end) * g.pitch;
+        const qreal from = g.edges[first];
         if (first > 0) {
             p.setPen(QPen(c.line, 1, Qt::DotLine));
             p.drawLine(QPointF(from, 2), QPointF(from, bottom));
         }
         p.setPen(c.text);
-        const QRectF area(from + 3, 0, to - from - 6, g.em * 1.2);
-        p.drawText(area, Qt::AlignLeft | Qt::AlignVCenter,
-                   QFontMetricsF(font()).elidedText(stepLine(m_design.steps.value(m_marks[first].place.step)), Qt::ElideRight,
-                                                    area.width()));
+        p.drawText(QRectF(from + kStepLabelMargin, 0, width(), g.em * 1.2), Qt::AlignLeft | Qt::AlignVCenter,
+                   stepLine(m_design.steps.value(m_marks[first].place.step)));
         first = end;
     }
     const qreal r = std::min(g.pitch * 0.38, g.em * 0.34);
@@ -185,7 +201,7 @@ void FileOpTrack::paintEvent(QPaintEvent *)
         const qsizetype mark = markOf(place);
         if (mark < 0)
             return;
-        const qreal x = g.left + qreal(mark) * g.pitch;
+        const qreal x = g.edges[mark];
         p.setPen(QPen(ink, width, style));
         p.drawLine(QPointF(x, g.em * 0.9), QPointF(x, bottom + g.em * 0.1));
     };
@@ -193,7 +209,7 @@ void FileOpTrack::paintEvent(QPaintEvent *)
         const qsizetype mark = markOf(place);
         if (mark < 0)
             return;
-        const QPointF at(g.left + qreal(mark) * g.pitch, bottom + g.em * 0.12);
+        const QPointF at(g.edges[mark], bottom + g.em * 0.12);
         const qreal s = g.em * 0.2;
         p.setPen(QPen(ink, 2.4, Qt::SolidLine, Qt::RoundCap));
         p.drawLine(at - QPointF(s, s), at + QPointF(s, s));

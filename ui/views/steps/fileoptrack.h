@@ -44,13 +44,15 @@ private:
     {
         qreal em = 0, left = 0, pitch = 0, laneTop = 0, laneHeight = 0;
         QList<FileRole> lanes;
+        QList<qreal> edges; ///< Where the room of each mark begins, and where the last one ends.
 
-        qreal x(qsizetype mark) const { return left + (qreal(mark) + 0.5) * pitch; }
+        qreal x(qsizetype mark) const { return edges[mark] + pitch / 2; }
         qreal y(FileRole role) const { return laneTop + (qreal(lanes.indexOf(role)) + 0.5) * laneHeight; }
     };
 
     void gather();
     Geometry geometry() const;
+    QList<qreal> edgesFor(qreal left, qreal pitch) const;
     QString laneName(FileRole role) const;
     qsizetype markOf(const Place &place) const;
 
