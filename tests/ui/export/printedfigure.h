@@ -2,6 +2,7 @@
 
 #include "export/figure.h"
 #include "export/textprobe.h"
+#include "trace/runtracebuilder.h"
 
 #include <algorithm>
 
@@ -23,6 +24,15 @@ struct PrintedFigure
             smallestPoints = std::min(smallestPoints, word.box.height() * 72 / 96);
             text += word.text.simplified().remove(u' ');
         }
+    }
+
+    /// With an external service or a lease, a figure can need more than half a page.
+    static double roomFor(const Recording &run)
+    {
+        const auto isService = [](const TraceLane &lane) { return lane.kind == TraceLane::Kind::Service; };
+        const bool isLarge = std::ranges::any_of(buildTrace(run).lanes, isService) ||
+                             run.experiment.design.id == u"in-progress-lease";
+        return isLarge ? FigureOptions::pageHeightMm : halfA4Mm;
     }
 
     bool names(const QString &words) const { return text.contains(words.simplified().remove(u' '), Qt::CaseInsensitive); }

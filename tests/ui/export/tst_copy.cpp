@@ -306,8 +306,9 @@ private Q_SLOTS:
             QTRY_VERIFY(shown->asSlide() && shown->startAction() != PageView::StartAction::Stop);
             QVERIFY(copiedWords(QString("page-%1").arg(int(page))).size() > 10);
             if (page == MainWindow::Page::Durability)
-                QCOMPARE(PrintedFigure(*figureOfPage(*m_window)).problem({"DELETE with synchronous=FULL", "delete the journal"}),
-                         "");
+                QCOMPARE(
+                    PrintedFigure(*figureOfPage(*m_window)).problem({"DELETE with synchronous=FULL", "delete the journal"}, 140),
+                    "");
         }
         showDesigns();
         const QList<QLineEdit *> fields = m_window->findChildren<QLineEdit *>();
@@ -333,9 +334,10 @@ private Q_SLOTS:
         QFETCH(QString, language);
         Language::use(language);
         const auto english = qScopeGuard([] { Language::use("en"); });
+        double maxHeightMm = 0;
         const auto problem = [&](const char *name, const QStringList &expected) {
             copiedWords(QString("%1-%2-%3").arg(design, language, name));
-            return PrintedFigure(*figureOfPage(*m_window)).problem(expected);
+            return PrintedFigure(*figureOfPage(*m_window)).problem(expected, maxHeightMm);
         };
         Experiment experiment = LabTest::experiment(design);
         experiment.fault.place = FaultPlace::beforeStep(int(experiment.design.steps.size()) - 2);
@@ -350,6 +352,7 @@ private Q_SLOTS:
                 settings << "journal: " + journalWord(experiment.file.journal)
                          << "synchronous: " + synchronousWord(experiment.file.synchronous);
             showLabTab(TraceColumn::Trace);
+            maxHeightMm = PrintedFigure::roomFor(m_window->view().figureContent().run.value());
             QCOMPARE(problem(kind == Fault::Kind::PowerCut ? "cut" : "kill", settings), "");
         }
         showLabTab(TraceColumn::Storage);

@@ -11,7 +11,6 @@
 using namespace retrylab;
 
 /// The default figure of a kill, a power cut or a pair fits half an A4 page, with every row and the deciding settings.
-/// With an external service or a lease, a power cut or a pair may take a whole page.
 class TestHalfPage : public QObject
 {
     Q_OBJECT
@@ -28,16 +27,10 @@ class TestHalfPage : public QObject
         return experiment;
     }
 
-    static bool isLarge(const Recording &run)
-    {
-        const auto isService = [](const TraceLane &lane) { return lane.kind == TraceLane::Kind::Service; };
-        return std::ranges::any_of(buildTrace(run).lanes, isService) || run.experiment.design.id == u"in-progress-lease";
-    }
-
     void check(const QString &name, const FigureContent &content, const QList<Recording> &runs)
     {
-        const bool mayFillPage = isLarge(runs.constFirst()) && (content.clock || runs.constFirst().experiment.fault.cutsPower());
-        const double maxHeightMm = mayFillPage ? FigureOptions::pageHeightMm : PrintedFigure::halfA4Mm;
+        const bool isOneKill = !content.clock && !runs.constFirst().experiment.fault.cutsPower();
+        const double maxHeightMm = isOneKill ? PrintedFigure::halfA4Mm : PrintedFigure::roomFor(runs.constFirst());
         for (const QString &language : Language::all()) {
             Language::use(language);
             QStringList expected;
@@ -58,7 +51,7 @@ class TestHalfPage : public QObject
                 figureImage(figure, 2).save(folder + '/' + label + ".png");
             if (const QString problem = PrintedFigure(figure).problem(expected, maxHeightMm); !problem.isEmpty())
                 m_problems << label + ": " + problem;
-            if (content.clock && !mayFillPage && !PairWords(figure).isSideBySide())
+            if (content.clock && maxHeightMm == PrintedFigure::halfA4Mm && !PairWords(figure).isSideBySide())
                 m_problems << label + ": not side by side";
         }
         Language::use("en");
@@ -100,9 +93,9 @@ private Q_SLOTS:
     SLOW void theCommandDrawsAChosenKillPointOnHalfAPage()
     {
         const QString path = m_lab->folder() + "/outbox.png";
-        for (const QStringList &fault : {QStringList(), QStringList{"--power-cut"}}) {
-            const QStringList command{"figure", "check", "outbox", "--kill", "before-reply", "--scale", "1", "-o", path};
-            QCOMPARE(retrylabRun(command + fault).err, "");
+        for (const QStringList &run : {QStringList{"outbox"}, QStringList{"one-commit", "--power-cut"}}) {
+            const QStringList command{"figure", "check", "--kill", "before-reply", "--scale", "1", "-o", path};
+            QCOMPARE(retrylabRun(command + run).err, "");
             const QImage image(path);
             QVERIFY(!image.isNull() && image.height() * 25.4 / 96 <= PrintedFigure::halfA4Mm);
             QVERIFY(QFile::remove(path));
