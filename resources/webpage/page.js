@@ -16,20 +16,25 @@ function el(tag, properties, ...children) {
 }
 
 const prefersDark = window.matchMedia('(prefers-color-scheme: dark)');
-/// A position is a number of events, or an index into the clock of a comparison. `at` is the cursor, and `reached` the furthest that
-/// it has been in this run. `row` is the {side, index} of the row that put the cursor there, if one did.
-const shown = {run: 0, at: 0, reached: 0, row: null, language: document.documentElement.lang, isDark: prefersDark.matches, timer: 0,
-               seen: new Set(), said: new Map(), // By run: whether its end was viewed, and the reader's prediction.
+/// A position is a number of events, or an index into the clock of a comparison or the frames of a commit. `at` is the cursor, and
+/// `reached` the furthest that it has been in this run. `row` is the {side, index} of the row that put the cursor there, if one did.
+/// `said` is the reader's prediction: null if they skipped the question, and undefined until then.
+const shown = {run: 0, at: 0, reached: 0, said: undefined, row: null, language: progress.language ?? document.documentElement.lang,
+               isDark: prefersDark.matches, timer: 0, showsEveryRun: false,
                requests: new Map()}; // By run: the request that the reader selected.
 
 const spoken = () => languages[shown.language];
 const told = () => spoken().runs[shown.run];
 const evidence = () => told().evidence || {};
-const last = () => evidence().clock ? evidence().clock.length - 1 : runs[shown.run].events.length;
+const positions = () => evidence().clock ?? told().frames;
+const last = () => positions() ? positions().length - 1 : runs[shown.run].events.length;
 const isOver = () => shown.reached === last();
 const isTraffic = () => runs[shown.run].experiment.workload === 'traffic' && !runs[shown.run].compared;
+const showsAllTraffic = () => isTraffic() && wantedRequest() < 0;
 const isBeforeAnswer = () => told().ask !== undefined && shown.reached <= told().ask.at;
-const isAsking = () => isBeforeAnswer() && shown.reached === told().ask.at && !shown.said.has(shown.run);
+const isAsking = () => isBeforeAnswer() && shown.reached === told().ask.at && shown.said === undefined;
+const isAtQuestion = () => isAsking() && shown.at === shown.reached;
+const wasSeen = run => shown.showsEveryRun || progress.runs[run]?.isOver;
 
 /// The position of the state that the question is about.
 function answerPosition() {
@@ -46,11 +51,14 @@ const tracesOf = own => isBeforeAnswer() ? own.tracesAtQuestion : own.traces;
 
 const isAuthored = run => run.scenario || run.isText || run.name || run.options || run.compared;
 
-/// The request that the reader or else the author selected, once it has been sent. Otherwise -1.
+/// The request that the reader or else the author selected, or -1.
+const wantedRequest = () => evidence().requests ? shown.requests.get(shown.run) ?? tracesOf(evidence()).selected : -1;
+
+/// The wanted request, once it has been sent. Otherwise -1.
 function selectedRequest() {
     if (!evidence().requests)
         return -1;
-    const request = shown.requests.has(shown.run) ? shown.requests.get(shown.run) : tracesOf(evidence()).selected;
+    const request = wantedRequest();
     const sentAt = request < 0 ? -1 : states.runs[shown.run].requestOf.indexOf(request);
     if (sentAt >= 0 && sentAt < shown.reached)
         return request;
@@ -67,13 +75,13 @@ function traceOf(own) {
     return decodedTraces.get(data);
 }
 
-/// The position that each row rewinds to. The last row of a run with one operation stands for the end.
+/// The position that each row rewinds to. The last row stands for the end, unless the rows of other operations follow.
 function positionsOfRows(own, side) {
     const {clock} = evidence(), {rows = []} = traceOf(own) || {};
-    const positions = rows.map(({position}) => clock ? clock.findIndex(counts => counts[side] >= position) : position);
-    if (rows.length > 0 && !clock && !own.requests)
-        positions[rows.length - 1] = isBeforeAnswer() ? told().ask.at : last();
-    return positions;
+    const ofRows = rows.map(({position}) => clock ? clock.findIndex(counts => counts[side] >= position) : position);
+    if (rows.length > 0 && !clock && (!own.requests || isTraffic()))
+        ofRows[rows.length - 1] = isBeforeAnswer() ? told().ask.at : last();
+    return ofRows;
 }
 
 /// The text of the row under the cursor. In a comparison, it has one for each run.
@@ -106,34 +114,58 @@ function siblings() {
 
 function go(at = shown.at, row = null) {
     Object.assign(shown, {at, row, reached: Math.max(shown.reached, at)});
-    if (shown.at === last())
-        shown.seen.add(shown.run);
     draw();
+}
+
+/// Opens a run where the reader left it. `positionOf` can choose another position in it.
+function choose(run, positionOf = () => shown.at) {
+    const {at = 0, reached = 0, said} = progress.runs[run] ?? {};
+    pause();
+    Object.assign(shown, {run, at, reached, said});
+    showInAddress(run);
+    window.scrollTo(0, 0);
+    go(positionOf());
 }
 
 /// Runs that differ by kill point are selected in the step diagram. Other runs follow one another like slides.
 const hasMore = by => by > 0 ? shown.at < last() || !areOnRail() && shown.run + 1 < runs.length
     : shown.at > 0 || !areOnRail() && shown.run > 0;
 
-/// The positions of the rows, the question and its answer. Traffic stops only at its key moments.
+/// The positions of the rows, the question and its answer. Traffic stops only at its key moments, unless a request is selected.
 function stops() {
-    const {ask} = told(), isUnsent = evidence().requests && selectedRequest() < 0;
-    const ofRows = () => isUnsent ? [states.runs[shown.run].requestOf.indexOf(0) + 1] : sides().flatMap(positionsOfRows);
-    return [0, last(), ...ask ? [ask.at, answerPosition()] : [], ...isTraffic() ? told().stops : ofRows()].sort((a, b) => a - b);
+    const {ask, frames} = told(), isUnsent = evidence().requests && selectedRequest() < 0;
+    if (runs[shown.run].isText)
+        return [...frames.keys()];
+    const ofRows = () => isUnsent ? [states.runs[shown.run].requestOf.indexOf(Math.max(0, wantedRequest())) + 1] : sides().flatMap(positionsOfRows);
+    return [0, last(), ...ask ? [ask.at, answerPosition()] : [], ...showsAllTraffic() ? told().stops : ofRows()].sort((a, b) => a - b);
 }
 
+/// It never passes an open question, in either direction.
 function step(by) {
-    if (!hasMore(by))
+    if (!hasMore(by) || by > 0 && isAtQuestion())
         return;
-    if (by > 0 ? shown.at === last() : shown.at === 0) {
-        Object.assign(shown, {run: shown.run + by, reached: 0});
-        return go(by > 0 ? 0 : last());
-    }
-    if (by > 0 && isBeforeAnswer() && shown.at === told().ask.at) { // Moving on skips the question, and needs the later rows.
-        shown.said.set(shown.run, shown.said.get(shown.run) ?? null);
+    if (by > 0 && shown.at === last())
+        return choose(shown.run + 1, () => 0);
+    if (by < 0 && shown.at === 0)
+        return choose(shown.run - 1, () => isBeforeAnswer() ? shown.reached : last());
+    if (by > 0 && isBeforeAnswer() && shown.at === told().ask.at) // The next stop is among the later rows.
         shown.reached = Math.min(shown.at + 1, last());
-    }
     go(by > 0 ? stops().find(at => at > shown.at) : stops().filter(at => at < shown.at).pop());
+    revealTraceOfTraffic();
+}
+
+/// A clicker has no other key. So that one press too many skips nothing, the first press only moves to "Skip".
+function stepByKey(by, isRepeated) {
+    const skip = document.getElementById('skip');
+    pause();
+    if (by > 0 && isAtQuestion()) {
+        if (isRepeated)
+            return;
+        if (document.activeElement !== skip)
+            return skip.focus();
+        shown.said = null;
+    }
+    step(by);
 }
 
 function pause() {
@@ -143,23 +175,15 @@ function pause() {
 
 function play() {
     pause();
-    if (runs[shown.run].isText)
-        return step(1);
     if (shown.at === last())
         shown.at = 0;
     const next = () => {
         step(1);
-        const goesOn = shown.at < last() && shown.at !== answerPosition() && !(isAsking() && shown.at === shown.reached);
-        shown.timer = goesOn ? setTimeout(next, isTraffic() ? 2500 : 600 + 15 * textAtCursor().length) : 0;
+        const goesOn = shown.at < last() && shown.at !== answerPosition() && !isAtQuestion();
+        shown.timer = goesOn ? setTimeout(next, runs[shown.run].isText || showsAllTraffic() ? 2500 : 600 + 15 * textAtCursor().length) : 0;
         draw();
     };
     next();
-}
-
-function choose(run) {
-    pause();
-    Object.assign(shown, {run, reached: 0});
-    go(0);
 }
 
 function seek(at) {
@@ -172,30 +196,45 @@ function selectRow(side, index) {
     pause();
     if (row && row.event < eventsAt(shown.reached, side))
         go(Math.min(positionsOfRows(own, side)[index], shown.reached), {side, index});
-    else if (!isOver() && !isAsking())
+    else if (!isOver())
         step(1);
 }
 
+/// It is below the cells, whose number changes with every step.
+function revealTraceOfTraffic() {
+    if (isTraffic() && selectedRequest() >= 0)
+        parts.happened.scrollIntoView({block: 'nearest'});
+}
+
+/// In traffic, the focus moves to the trace, so that the arrow keys step through it, and afterwards back to its cell.
 function selectRequest(request) {
+    const previous = selectedRequest();
     shown.requests.set(shown.run, request);
     seek(shown.at);
-    if (request >= 0 && isTraffic())
-        parts.traceHeading.scrollIntoView({block: 'nearest'});
+    if (isTraffic())
+        document.getElementById(request < 0 ? `request${previous}` : 'trace0')?.focus({preventScroll: request >= 0});
+    revealTraceOfTraffic();
 }
 
 function answer(place) {
-    shown.said.set(shown.run, place);
-    shown.at = shown.reached;
+    Object.assign(shown, {said: place, at: shown.reached});
     play();
+}
+
+function askAgain() {
+    pause();
+    Object.assign(shown, {said: undefined, reached: 0, showsEveryRun: false});
+    shown.requests.delete(shown.run);
+    go(told().ask.at);
 }
 
 // ---- rendering ----
 
 /// The choices, with marks on the correct one and on a wrong prediction.
 function markedChoices(texts, words) {
-    const {ask} = told(), prediction = shown.said.get(shown.run);
+    const {ask} = told();
     const choice = (text, i) => {
-        const [className, sign, meaning] = i === ask.correct ? ['correct', '✓ ', words.correct] : i === prediction ? ['wrong', '✕ ', words.wrong] : [];
+        const [className, sign, meaning] = i === ask.correct ? ['correct', '✓ ', words.correct] : i === shown.said ? ['wrong', '✕ ', words.wrong] : [];
         return className ? el('li', {className, title: meaning}, sign, texts[text], el('span', {className: 'heard'}, ` (${meaning})`)) : el('li', {}, texts[text]);
     };
     return ask ? el('div', {className: 'marked'}, el('p', {}, texts[ask.label]), el('ol', {}, ...ask.choices.map(choice))) : null;
@@ -208,18 +247,18 @@ function headline(texts, words) {
         const choices = ask.choices.map((choice, i) =>
             el('button', {type: 'button', className: 'answer', 'aria-keyshortcuts': ask.keys[i], onclick: () => answer(i)},
                texts[choice].startsWith(ask.keys[i]) ? null : el('kbd', {'aria-hidden': 'true'}, ask.keys[i]), texts[choice]));
-        const box = el('section', {className: 'headline ask', 'aria-labelledby': 'question'},
+        const box = el('section', {className: 'headline ask', id: 'asking', tabIndex: -1, 'aria-labelledby': 'question'},
                        el('div', {}, el('p', {className: 'said', id: 'question'}, side + texts[ask.text]), el('p', {}, texts[ask.detail])),
                        el('div', {className: 'answers'}, ...choices,
-                          el('button', {type: 'button', onclick: () => answer(null)}, words.goOn)));
+                          el('button', {type: 'button', id: 'skip', onclick: () => answer(null)}, words.goOn)));
         box.addEventListener('keydown', event => {
             const key = /^\w$/.test(event.key) ? event.key.toUpperCase() : event.code.replace(/^(Key|Digit)/, '');
-            if ([...ask.keys].includes(key) && !event.ctrlKey && !event.metaKey && !event.altKey)
+            if ([...ask.keys].includes(key) && !event.ctrlKey && !event.metaKey && !event.altKey && !event.repeat)
                 answer(ask.keys.indexOf(key));
         });
         return box;
     }
-    const prediction = shown.said.get(shown.run), feedback = typeof prediction === 'number' ? el('p', {}, texts[told().ask.said[prediction]]) : null;
+    const feedback = typeof shown.said === 'number' ? el('p', {}, texts[told().ask.said[shown.said]]) : null;
     if (!isOver() && shown.reached >= answerPosition()) {
         return el('section', {className: 'headline'}, el('div', {}, el('p', {className: 'said'}, side + texts[told().ask.answer]), feedback),
                   markedChoices(texts, words));
@@ -238,8 +277,8 @@ function sum(texts, words) {
     const {every} = spoken();
     if (!every)
         return null;
-    if (shown.seen.size < runs.length)
-        return el('button', {type: 'button', id: 'every', onclick: () => { runs.forEach((_, i) => shown.seen.add(i)); draw(); }}, words.every);
+    if (!runs.every((_, run) => wasSeen(run)))
+        return el('button', {type: 'button', id: 'every', onclick: () => { shown.showsEveryRun = true; draw(); }}, words.every);
     return el('p', {className: `sum ${every.tone}`}, texts[every.text]);
 }
 
@@ -278,11 +317,11 @@ function rail(texts, words, isRelay) {
             return el('li', {className: 'gap'}, at === here && !isOther ? el('small', {className: 'flag'}, flag) : '');
         if (isOther || !others.has(at))
             return el('li', {className: 'gap'});
-        const run = others.get(at), {sign, word, id} = spoken().runs[run].end, isSeen = shown.seen.has(run);
+        const run = others.get(at), {sign, word, id} = spoken().runs[run].end, isSeen = wasSeen(run);
         const name = `${isSeen ? sign : '?'} ${fill(isCut ? words.cutHere : words.killHere, texts[points[at]])}: ${isSeen ? texts[word] : words.unseen}`;
         return el('li', {className: 'gap'}, at === here ? el('small', {className: 'flag', 'aria-hidden': 'true'}, flag) : '',
                   el('button', {type: 'button', id: `${kind}${at}`, className: isSeen ? id : '', title: name, 'aria-label': name,
-                                'aria-pressed': at === here, onclick: () => choose(run)}, isSeen ? sign : '?'));
+                                'aria-pressed': at === here, onclick: () => choose(run, () => 0)}, isSeen ? sign : '?'));
     };
     const items = [gap(0)];
     names.forEach((name, at) => {
@@ -336,11 +375,12 @@ const controls = {
     play: el('button', {type: 'button', id: 'play', onclick: () => { shown.timer ? pause() : play(); draw(); }}),
     next: el('button', {type: 'button', id: 'next', onclick: () => { pause(); step(1); }}, '›'),
     slider: el('input', {type: 'range', id: 'slider', min: 0, oninput: () => seek(Number(controls.slider.value))}),
+    again: el('button', {type: 'button', id: 'again', onclick: askAgain}),
     now: el('p', {className: 'now'}),
 
     show(texts, words) {
-        const now = runs[shown.run].isText || isTraffic() && !shown.row ? '' : textAtCursor();
-        const end = isBeforeAnswer() && !shown.said.has(shown.run) ? told().ask.at : last(); // The run's length could give the answer away.
+        const now = runs[shown.run].isText ? '' : textAtCursor();
+        const end = isBeforeAnswer() && shown.said === undefined ? told().ask.at : last(); // The run's length could give the answer away.
         const names = {back: words.back, play: shown.timer ? words.pause : words.play, next: words.next, slider: words.moment};
         for (const [part, name] of Object.entries(names)) {
             this[part].setAttribute('aria-label', name);
@@ -348,7 +388,10 @@ const controls = {
         }
         this.play.textContent = shown.timer ? '❚❚' : '▶';
         this.back.disabled = !hasMore(-1);
-        this.next.disabled = !hasMore(1);
+        this.play.disabled = isAtQuestion() || last() === 0;
+        this.next.disabled = isAtQuestion() || !hasMore(1);
+        this.again.textContent = words.askAgain;
+        this.again.hidden = !told().ask || shown.said === undefined;
         this.slider.max = end;
         this.slider.disabled = end === 0;
         this.slider.value = shown.at;
@@ -359,24 +402,30 @@ const controls = {
 
 const areOnRail = () => !runs.some(isAuthored) && siblings().gap.size + siblings().relay.size >= runs.length;
 
-function chooser(texts, words) {
-    if (areOnRail() || runs.length < 2)
-        return null;
-    const options = runs.map((run, i) => el('option', {value: i, selected: i === shown.run}, `${i + 1}. ${texts[spoken().runs[i].name]}`));
-    const select = el('select', {id: 'run', 'aria-label': words.step, onchange: () => choose(Number(select.value))}, ...options);
-    return el('div', {className: 'chooser'}, el('span', {}, fill(words.of, shown.run + 1, runs.length)), select);
-}
+const otherLanguage = () => Object.keys(languages).find(language => language !== shown.language);
 
-function tools(words) {
-    const next = Object.keys(languages).find(language => language !== shown.language);
-    const language = el('button', {type: 'button', id: 'language', lang: next, onclick: () => { shown.language = next; draw(); }}, languages[next].page.language);
-    const theme = el('button', {type: 'button', id: 'theme', onclick: () => { shown.isDark = !shown.isDark; draw(); }}, shown.isDark ? words.light : words.dark);
-    return el('div', {className: 'tools'}, language, theme);
-}
+/// These survive a redraw too, because the reader may be moving through the list of slides.
+const heading = {
+    title: el('h1', {}),
+    count: el('span', {}),
+    list: el('select', {id: 'run', onchange: () => choose(heading.list.selectedIndex)}, ...runs.map(() => el('option', {}))),
+    language: el('button', {type: 'button', id: 'language', onclick: () => { shown.language = otherLanguage(); draw(); }}),
+    theme: el('button', {type: 'button', id: 'theme', onclick: () => { shown.isDark = !shown.isDark; draw(); }}),
+
+    show(title, texts, words) {
+        this.title.textContent = title;
+        this.count.textContent = fill(words.of, shown.run + 1, runs.length);
+        if (this.list.lang !== shown.language)
+            spoken().runs.forEach(({name}, i) => { this.list.options[i].textContent = `${i + 1}. ${texts[name]}`; });
+        Object.assign(this.list, {lang: shown.language, selectedIndex: shown.run}).setAttribute('aria-label', words.step);
+        Object.assign(this.language, {lang: otherLanguage(), textContent: languages[otherLanguage()].page.language});
+        this.theme.textContent = shown.isDark ? words.light : words.dark;
+    },
+};
 
 function foot(words) {
     const lines = [el('p', {}, words.again)];
-    if (window.top === window) {
+    if (!isEmbedded) {
         // A hosted page can be embedded from any address. A local file has no address yet, so only its name is known.
         const address = /^https?:$/.test(location.protocol) ? location.origin + location.pathname + location.search
             : location.pathname.split('/').pop() || 'run.html';
@@ -478,19 +527,21 @@ const elements = ([tag, className, ...children]) => el(tag, {className}, ...chil
 
 function draw() {
     const {texts, page: words} = spoken(), run = runs[shown.run];
-    const focus = document.activeElement.id;
+    const focused = document.activeElement, {at, reached, said} = shown;
+    const hadFocus = !isEmbedded || document.hasFocus();
+    saveProgress(shown.run, shown.language, {at, reached, said, isOver: isOver()});
     document.documentElement.lang = shown.language;
     document.documentElement.dataset.theme = shown.isDark ? 'dark' : 'light';
     document.title = texts[told().name];
     const title = isOver() && texts[told().answerTitle] || texts[told().title];
     const caption = isOver() && texts[told().conclusion] || texts[told().caption];
     const settingsLine = !run.isText && (shown.reached === 0 || isAsking()) && texts[told().settings];
-    Object.assign(document.documentElement.dataset, {started: shown.reached > 0, asking: isAsking(), over: isOver(), text: !!run.isText,
+    Object.assign(document.documentElement.dataset, {started: shown.reached > 0, asking: isAsking(), over: isOver(), text: !!run.isText && !told().frames,
                                                      lecture: !areOnRail(), traffic: isTraffic()});
-    show(parts.head, el('header', {}, el('h1', {}, title), chooser(texts, words), tools(words)),
-         caption ? el('p', {className: 'words'}, caption) : null, settingsLine ? el('p', {className: 'settings'}, settingsLine) : null,
+    heading.show(title, texts, words);
+    show(parts.head, caption ? el('p', {className: 'words'}, caption) : null, settingsLine ? el('p', {className: 'settings'}, settingsLine) : null,
          run.isText ? null : headline(texts, words), ...told().guarantees ? guarantees(told().guarantees, texts) : [],
-         told().commit ? elements(told().commit) : null);
+         told().frames ? elements(told().frames[shown.at]) : null);
     controls.show(texts, words);
     show(parts.foot, ...foot(words));
     if (!run.compared)
@@ -500,14 +551,28 @@ function draw() {
         show(parts.happened);
         parts.happened.hidden = true;
     }
-    if (run.isText)
-        return hear(`${texts[told().title]}. ${caption}`);
-    (run.compared ? drawComparison : drawRun)(texts, words);
-    const isRewound = shown.at < shown.reached || shown.row !== null;
+    if (!run.isText)
+        (run.compared ? drawComparison : drawRun)(texts, words);
     if (shown.row === null) // A screen reader announces a selected row by itself.
-        hear(isAsking() && !isRewound ? `${texts[told().ask.text]} ${texts[told().ask.detail]}`
-            : shown.at === last() ? texts[result().headline[0]] : shown.at === answerPosition() ? texts[told().ask.answer] : textAtCursor());
-    const wanted = isAsking() && !isRewound && !focus.startsWith('request') ? document.querySelector('.answer') : focus && document.getElementById(focus);
+        hear(run.isText && shown.at === 0 ? `${title}. ${caption}` : sentenceAtCursor(texts));
+    if (hadFocus)
+        restoreFocus(focused);
+}
+
+function sentenceAtCursor(texts) {
+    const {ask, frames} = told();
+    if (frames)
+        return parts.head.querySelector('.narration').textContent;
+    if (isAtQuestion())
+        return `${texts[ask.text]} ${texts[ask.detail]}`;
+    return shown.at === last() ? texts[result().headline[0]] : shown.at === answerPosition() ? texts[ask.answer] : textAtCursor();
+}
+
+/// A question takes the focus for its keys, but no choice does: Space or Enter would answer it.
+function restoreFocus(previous) {
+    if (isAtQuestion() && shown.row === null && !previous.closest('.chooser, .tools, footer, .cells'))
+        return document.getElementById('asking').focus();
+    const wanted = previous.closest('#asking') ? controls.next : document.getElementById(previous.id);
     if (wanted && wanted !== document.activeElement)
         wanted.focus({preventScroll: true});
 }
@@ -525,32 +590,37 @@ document.addEventListener('keydown', event => {
     if (!by || isTyping && !event.key.startsWith('Page'))
         return;
     event.preventDefault();
-    pause();
-    step(by);
+    stepByKey(by, event.repeat);
 });
+window.addEventListener('hashchange', () => choose(runInAddress() ?? shown.run));
 /// Print a run that has not been started in its final state. A lecture and traffic print their question until it is answered.
 window.addEventListener('beforeprint', () => {
     const PAPER_WIDTH = 690; // Of A4 within its margins, in CSS pixels.
-    const keepsQuestion = told().ask && !shown.said.has(shown.run) && (isAuthored(runs[shown.run]) || isTraffic());
-    const {seen, reached, at} = shown;
-    if (reached === 0 && !keepsQuestion) {
-        shown.seen = new Set(seen);
+    const keepsQuestion = told().ask && shown.said === undefined && (isAuthored(runs[shown.run]) || isTraffic());
+    const {reached, at} = shown;
+    if (reached === 0 && !keepsQuestion)
         go(last());
-    }
     traceViews.forEach(view => view.fit(PAPER_WIDTH));
-    window.addEventListener('afterprint', () => { Object.assign(shown, {seen, reached}); go(at); }, {once: true});
+    window.addEventListener('afterprint', () => { shown.reached = reached; go(at); }, {once: true});
 });
 prefersDark.addEventListener('change', () => { shown.isDark = prefersDark.matches; draw(); });
 
+/// A page of kill points starts with the most instructive one.
+function firstRun() {
+    const {runs: all} = spoken();
+    if (!areOnRail())
+        return 0;
+    const bad = all.findIndex(run => /duplicate|lost|half|corrupt/.test(run.end.tone));
+    return bad >= 0 ? bad : Math.max(0, all.findIndex(run => run.kill.gap === run.tellingGap));
+}
+
 // Remove the text version or, in a copy saved by a browser, the elements that this script created last time.
 document.querySelectorAll('body > main, #live').forEach(element => element.remove());
-const buttons = el('nav', {className: 'controls'}, controls.back, controls.play, controls.next, controls.slider, controls.now);
-document.body.prepend(el('main', {}, parts.head, buttons, parts.rails, parts.traffic, parts.comparison,
+const chooser = areOnRail() || runs.length < 2 ? null : el('div', {className: 'chooser'}, heading.count, heading.list);
+const buttons = el('nav', {className: 'controls'}, controls.back, controls.play, controls.next, controls.slider, controls.now, controls.again);
+document.body.prepend(el('main', {}, el('header', {}, heading.title, chooser, el('div', {className: 'tools'}, heading.language, heading.theme)),
+                         parts.head, buttons, parts.rails, parts.traffic, parts.comparison,
                          el('div', {className: 'columns'}, parts.happened, parts.beside), el('footer', {}, parts.foot)),
                       el('div', {id: 'live', className: 'heard', 'aria-live': 'polite'}));
-if (areOnRail()) { // Start with the most instructive kill point.
-    const {runs: all} = spoken();
-    const bad = all.findIndex(run => /duplicate|lost|half|corrupt/.test(run.end.tone));
-    shown.run = bad >= 0 ? bad : Math.max(0, all.findIndex(run => run.kill.gap === run.tellingGap));
-}
-draw();
+history.scrollRestoration = 'manual';
+choose(runInAddress() ?? progress.run ?? firstRun());

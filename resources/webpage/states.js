@@ -2,7 +2,7 @@
 // Looks up the state of a run after some of its events. app/export/webpage/pagestates.h describes the data.
 
 const dataOf = element => JSON.parse(element.decompressed || element.textContent); // See decompress.js.
-const {languages, states} = dataOf(document.getElementById('display'));
+const {languages, states, pageId} = dataOf(document.getElementById('display'));
 const entries = dataOf(document.querySelector('[id^=retrylab-runs-]')).runs
     .map(run => run.text ? {isText: true, events: [], experiment: {}} : run);
 const runs = entries.filter(run => !run.comparedWithNext);

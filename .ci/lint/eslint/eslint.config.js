@@ -4,8 +4,9 @@ const js = require('@eslint/js');
 const globals = require('globals');
 
 // The web page's scripts are concatenated into one, and share these names.
-const shared = ['TraceView', 'concerns', 'decodeTrace', 'el', 'fill', 'languages', 'runs', 'states', 'storageAt', 'tablesAt',
-                'textOfRow', 'trafficAt', 'trafficGrids', 'workerAfter'];
+const shared = ['TraceView', 'concerns', 'decodeTrace', 'el', 'fill', 'isEmbedded', 'languages', 'pageId', 'progress', 'runInAddress',
+                'runs', 'saveProgress', 'showInAddress', 'states', 'storageAt', 'tablesAt', 'textOfRow', 'trafficAt', 'trafficGrids',
+                'workerAfter'];
 
 module.exports = [
     js.configs.recommended,

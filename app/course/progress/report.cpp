@@ -259,7 +259,8 @@ QString reportHtml(const QList<Lesson> &lessons, const HandIn &handIn)
     }
     if (body.isEmpty())
         body = linesHtml({nothingYet()});
-    return QStringLiteral("<!DOCTYPE html><html lang=\"%1\"><head><meta charset=\"utf-8\"><title>%2</title>"
+    return QStringLiteral("<!DOCTYPE html><html lang=\"%1\"><head><meta charset=\"utf-8\">"
+                          "<meta name=\"viewport\" content=\"width=device-width, initial-scale=1\"><title>%2</title>"
                           "<script type=\"application/json\">%5</script></head>"
                           "<body><h1>%2</h1>%3%4</body></html>")
         .arg(Language::current(), title().toHtmlEscaped(), linesHtml(factsAbout(status, handIn)), body, QString::fromLatin1(handIn.toJson()));

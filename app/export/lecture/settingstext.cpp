@@ -88,6 +88,18 @@ QString retrySetting(RetryAs retryAs)
     return SettingsText::tr("unchanged");
 }
 
+QString payloadComparisonSetting(const Design &design)
+{
+    if (design.anyPayload)
+        return SettingsText::tr("not compared");
+    return design.payloadAsJson ? SettingsText::tr("compared as JSON") : SettingsText::tr("compared as text");
+}
+
+bool usesSeed(const Experiment &e)
+{
+    return e.policy.jitter > 0 || e.fault.place.isAnywhere() || (e.fault.isSet() && e.target().kind == FaultTarget::Kind::Share);
+}
+
 bool cutsPowerLater(const Experiment &e)
 {
     return e.isTraffic() && e.cutAfterRequests > 0;
@@ -180,6 +192,22 @@ QStringList decidingSettings(const Experiment &experiment)
     if (experiment.cutOutcome > 0)
         lines << SettingsText::tr("Shown: one of several possible outcomes");
     return lines;
+}
+
+QStringList detailedSettings(const Experiment &experiment)
+{
+    const Experiment &e = experiment;
+    const Design &retry = e.designOfTry(2);
+    const bool isRace = e.sharedRequest && e.clients > 1 && e.workers > 1;
+    return settingLines({{SettingsText::tr("Lease"), durationText(retry.leaseSeconds * 1000LL), retry.leaseSeconds > 0},
+                         {SettingsText::tr("Maximum request age"), durationText(retry.maxAgeSeconds * 1000),
+                          retry.steps.contains(Step::CheckAge)},
+                         {SettingsText::tr("Payloads"), payloadComparisonSetting(retry),
+                          retry.anyPayload || e.policy.retryAs == RetryAs::OtherOrder},
+                         {u"rid"_s, inOneLine(e.request.rid), e.policy.retryAs == RetryAs::UpperCase && !e.sendsOrders()},
+                         {SettingsText::tr("Relays"), QString::number(e.relays), e.design.hasOutbox() && e.relays > 1},
+                         {SettingsText::tr("Seed"), QString::number(e.policy.seed), usesSeed(e)},
+                         {SettingsText::tr("Default interleaving"), SettingsText::tr("one step each, in turn"), isRace}});
 }
 
 QStringList runSettings(const Recording &run)

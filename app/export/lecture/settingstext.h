@@ -12,7 +12,10 @@ struct Recording;
 
 /// "Design: …", "Clients: …" and so on. A setting that has no effect on this experiment is left out.
 QStringList decidingSettings(const Experiment &experiment);
-/// The same for a run, in which the power may also have been cut by hand, followed by interventionsIn(). The design is first.
+/// The further settings on which the answer to a question can depend, such as the length of a lease.
+QStringList detailedSettings(const Experiment &experiment);
+/// decidingSettings() for a run, in which the power may also have been cut by hand, followed by interventionsIn().
+/// The design is first.
 QStringList runSettings(const Recording &run);
 /// " (WAL, NORMAL)", for the name of a run that has a power cut or an unusual synchronous level. Otherwise empty.
 QString durabilitySuffix(const Recording &run);

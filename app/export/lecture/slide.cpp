@@ -234,7 +234,7 @@ Slide printedSlideOf(const SavedRun &run)
 
 QStringList slideSettings(const Experiment &experiment)
 {
-    QStringList lines = decidingSettings(experiment);
+    QStringList lines = decidingSettings(experiment) + detailedSettings(experiment);
     if (experiment.fault.isSet() && experiment.policy.tries > 1)
         lines << (experiment.design.isQueue() ? SlideText::tr("Redelivery: only if there is no ack")
                                               : SlideText::tr("Automatic retry: only if no result arrives"));

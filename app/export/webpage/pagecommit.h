@@ -6,9 +6,9 @@
 
 namespace retrylab {
 
-/// The picture of a commit as a tree of elements, in the current language. An element is [tag, class, children…], and a child
+/// A tree of elements for each of commitFrames(), in the current language. An element is [tag, class, children…], and a child
 /// is an element or a text.
-QJsonArray commitElements(const CommitAnalysis &commit, int cut);
+QJsonArray commitFrameElements(const CommitAnalysis &commit, const CommitCut &cut);
 QByteArray htmlOfElements(const QJsonArray &element);
 
 } // namespace retrylab

@@ -234,8 +234,14 @@ QJsonObject textsOfTextSlide(const SavedRun &saved, Texts &texts)
     if (saved.guarantees)
         step[u"guarantees"] = guaranteesJson(*saved.guarantees, texts);
     if (saved.commit && saved.commitCut)
-        step[u"commit"] = commitElements(*saved.commit, saved.commit->indexOf(*saved.commitCut));
+        step[u"frames"] = commitFrameElements(*saved.commit, *saved.commitCut);
     return step;
+}
+
+bool asksForRows(const Slide &slide)
+{
+    using enum CrashQuestion::Topic;
+    return slide.prediction && (slide.prediction->topic == Count || slide.prediction->topic == RowsAfterCrash);
 }
 
 /// In a sweep, the reader picks a kill point and is asked after the crash, as in the app.
@@ -248,9 +254,8 @@ QJsonObject textsOfRun(const SavedRun &saved, bool isSweep, Texts &texts)
     QJsonObject words{
         {QStringLiteral("name"), texts(title)},
         {QStringLiteral("title"), texts(saved.scenario.isEmpty() && saved.name.isEmpty() ? design.title() : title)},
-        {QStringLiteral("settings"),
-         texts(isSweep ? QString() : (decidingSettings(run.experiment) + slide.interventions).join(QStringLiteral(" · ")))},
-        {QStringLiteral("panels"), QJsonArray{slide.options.showsTimeline, slide.options.showsTables}},
+        {QStringLiteral("settings"), texts(stepSettings(saved).join(u" · "))},
+        {QStringLiteral("panels"), QJsonArray{slide.options.showsTimeline, slide.options.showsTables || asksForRows(slide)}},
         {QStringLiteral("caption"), texts(slide.caption)},
         {QStringLiteral("answerTitle"), texts(slide.answerTitle)},
         {QStringLiteral("conclusion"), texts(slide.conclusion)}, // The headline below it has the conditions.
@@ -371,6 +376,7 @@ QJsonObject pageData(const QList<SavedRun> &runs)
         {QStringLiteral("firstDifference"), WebPageText::tr("first difference")},
         {QStringLiteral("trace"), WebPageText::tr("Trace")},
         {QStringLiteral("goOn"), WebPageText::tr("Skip")},
+        {QStringLiteral("askAgain"), WebPageText::tr("Ask again")},
         {QStringLiteral("sent"), WebPageText::tr("sent")},
         {QStringLiteral("noRows"), WebPageText::tr("no rows")},
         {QStringLiteral("isNew"), WebPageText::tr("new")},

@@ -12,7 +12,9 @@ namespace retrylab {
 ///   page     the labels of the controls
 ///   every    {text, tone}: the summary, if the runs are one design killed at each of its kill points
 ///   runs     for each run:
-///     name, title, caption               a text slide has only these
+///     name, title, caption               a text slide has only these, and perhaps one of the next two
+///     guarantees        {rows, legend}
+///     frames            of a commit; see pagecommit.h
 ///     answerTitle, conclusion, settings, steps, relay
 ///     panels            whether the timeline and the tables are shown
 ///     retryTitle, retrySteps             if another design handles the retries

@@ -106,12 +106,11 @@ QByteArray staticStep(const SavedRun &run, const QString &number)
     QByteArray html = textElement("h2", number + markedTitle(slide.title, slide.options));
     if (run.commit && run.commitCut) {
         return html + textElement("p", withBullets(slide.caption)) +
-               htmlOfElements(commitElements(*run.commit, run.commit->indexOf(*run.commitCut))) + '\n';
+               htmlOfElements(commitFrameElements(*run.commit, *run.commitCut).last().toArray()) + '\n';
     }
     if (run.isText())
         return html + textElement("p", withBullets(slide.caption)) + (run.guarantees ? staticGuarantees(*run.guarantees) : "");
-    html += textElement("p", slide.caption) +
-            textElement("p", (decidingSettings(run.recording.experiment) + slide.interventions).join(u" · "));
+    html += textElement("p", slide.caption) + textElement("p", stepSettings(run).join(u" · "));
     QByteArray answer = textElement("h3", slide.answerTitle) + textElement("p", slide.fullConclusion());
     if (run.comparedRun) {
         const auto titles = pairTitles(endOf(*run.comparedRun), endOf(run.recording));

@@ -84,7 +84,7 @@ struct PageContent
 QByteArray assemblePage(const QList<SavedRun> &runs, const PageContent &content, bool isCompressed)
 {
     const QByteArray style = part("style.css"), loader = part("decompress.js");
-    const QByteArray player = part("states.js") + part("trace.js") + part("traffic.js") + part("page.js");
+    const QByteArray player = part("states.js") + part("trace.js") + part("traffic.js") + part("progress.js") + part("page.js");
     QByteArray sources = cspSourceOf(player), scripts = "<script>" + player + "</script>\n";
     if (isCompressed) {
         sources += ' ' + cspSourceOf(loader);
@@ -125,12 +125,15 @@ QByteArray textVersion(const QList<SavedRun> &runs)
     return html;
 }
 
-/// The traces and the states, which take most of the time.
-QByteArray displayJson(const QList<SavedRun> &runs)
+/// The traces and the states, which take most of the time. The browser keeps the reader's predictions under the ID, so that
+/// another page at the same address does not inherit them.
+QByteArray displayJson(const QList<SavedRun> &runs, const QByteArray &runsJson)
 {
     QJsonObject words;
     inEveryLanguage([&](const QString &language) { words[language] = pageData(runs); });
-    const QJsonObject display{{QStringLiteral("languages"), words}, {QStringLiteral("states"), pageStates(runs)}};
+    const QString id = QString::fromLatin1(QCryptographicHash::hash(runsJson, QCryptographicHash::Sha256).toHex());
+    const QJsonObject display{
+        {QStringLiteral("pageId"), id}, {QStringLiteral("languages"), words}, {QStringLiteral("states"), pageStates(runs)}};
     return QJsonDocument(display).toJson(QJsonDocument::Compact);
 }
 
@@ -148,7 +151,7 @@ Result<QByteArray> webPage(const QList<SavedRun> &runs)
     PageContent content{textVersion(runs), runsElement(*json, true), {}};
     if (content.stories.size() + content.runs.size() > maxWebPageBytes)
         return tooLarge(runs, maxWebPageBytes);
-    content.display = displayJson(runs);
+    content.display = displayJson(runs, *json);
     if (content.stories.size() + json->size() + content.display.size() <= maxPlainPageBytes) {
         QByteArray plain = assemblePage(runs, {content.stories, runsElement(*json, false), content.display}, false);
         if (plain.size() <= maxPlainPageBytes)
