@@ -66,6 +66,13 @@ gunicorn: serves the HTTP example
 curl: sends requests to the HTTP example"
     install_wrapper='sh tests/nocluster.sh'
 fi
+[ "$part" != --full ] || more_packages="$more_packages
+webkit2gtk-driver: runs the browser tests in WebKit
+xvfb: a display for WebKit
+xauth: xvfb-run needs it
+texlive-latex-base: compiles the LaTeX tables in tests
+texlive-latex-recommended: the packages that those tables use
+texlive-lang-korean: compiles the Korean tables"
 # CI must not fall back to conda-forge, where some tests lack their tools.
 if [ "$preset" = release ] && [ "$part" != --postgresql ] && { [ -z "${CI:-}" ] || [ "${RETRYLAB_CONDA:-}" = 1 ]; }; then
     conda_files='app/environment.yml tests/environment.yml'

@@ -34,6 +34,7 @@ const showsAllTraffic = () => isTraffic() && wantedRequest() < 0;
 const isBeforeAnswer = () => told().ask !== undefined && shown.reached <= told().ask.at;
 const isAsking = () => isBeforeAnswer() && shown.reached === told().ask.at && shown.said === undefined;
 const isAtQuestion = () => isAsking() && shown.at === shown.reached;
+const isCovered = () => isBeforeAnswer() && told().ask.isVote === true;
 const wasSeen = run => shown.showsEveryRun || progress.runs[run]?.isOver;
 
 /// The position of the state that the question is about.
@@ -148,6 +149,8 @@ function step(by) {
         return choose(shown.run + 1, () => 0);
     if (by < 0 && shown.at === 0)
         return choose(shown.run - 1, () => isBeforeAnswer() ? shown.reached : last());
+    if (by > 0 && isCovered())
+        return go(answerPosition());
     if (by > 0 && isBeforeAnswer() && shown.at === told().ask.at) // The next stop is among the later rows.
         shown.reached = Math.min(shown.at + 1, last());
     go(by > 0 ? stops().find(at => at > shown.at) : stops().filter(at => at < shown.at).pop());
@@ -237,7 +240,7 @@ function markedChoices(texts, words) {
         const [className, sign, meaning] = i === ask.correct ? ['correct', '✓ ', words.correct] : i === shown.said ? ['wrong', '✕ ', words.wrong] : [];
         return className ? el('li', {className, title: meaning}, sign, texts[text], el('span', {className: 'heard'}, ` (${meaning})`)) : el('li', {}, texts[text]);
     };
-    return ask ? el('div', {className: 'marked'}, el('p', {}, texts[ask.label]), el('ol', {}, ...ask.choices.map(choice))) : null;
+    return ask && !ask.isVote ? el('div', {className: 'marked'}, el('p', {}, texts[ask.label]), el('ol', {}, ...ask.choices.map(choice))) : null;
 }
 
 function headline(texts, words) {
@@ -379,7 +382,7 @@ const controls = {
     now: el('p', {className: 'now'}),
 
     show(texts, words) {
-        const now = runs[shown.run].isText ? '' : textAtCursor();
+        const now = runs[shown.run].isText || isCovered() ? '' : textAtCursor();
         const end = isBeforeAnswer() && shown.said === undefined ? told().ask.at : last(); // The run's length could give the answer away.
         const names = {back: words.back, play: shown.timer ? words.pause : words.play, next: words.next, slider: words.moment};
         for (const [part, name] of Object.entries(names)) {
@@ -467,6 +470,16 @@ function aboutRecording(words) {
     return isOver() ? null : el('section', {className: 'about'}, el('h2', {}, words.recording), el('p', {}, words.aboutRecording));
 }
 
+/// Only the client's rows of the trace.
+function drawCovered(texts, words) {
+    show(parts.rails);
+    show(parts.traffic);
+    show(parts.beside, el('p', {className: 'cover'}, words.covered));
+    show(parts.traceHeading, el('h2', {}, words.trace));
+    parts.happened.hidden = false;
+    drawTrace(parts.happened, 0, words, parts.traceHeading);
+}
+
 function drawRails(texts, words) {
     show(parts.rails, rail(texts, words, false), told().relay.length > 0 ? rail(texts, words, true) : null, sum(texts, words));
 }
@@ -552,7 +565,7 @@ function draw() {
         parts.happened.hidden = true;
     }
     if (!run.isText)
-        (run.compared ? drawComparison : drawRun)(texts, words);
+        (isCovered() ? drawCovered : run.compared ? drawComparison : drawRun)(texts, words);
     if (shown.row === null) // A screen reader announces a selected row by itself.
         hear(run.isText && shown.at === 0 ? `${title}. ${caption}` : sentenceAtCursor(texts));
     if (hadFocus)

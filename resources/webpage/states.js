@@ -4,7 +4,7 @@
 const dataOf = element => JSON.parse(element.decompressed || element.textContent); // See decompress.js.
 const {languages, states, pageId} = dataOf(document.getElementById('display'));
 const entries = dataOf(document.querySelector('[id^=retrylab-runs-]')).runs
-    .map(run => run.text ? {isText: true, events: [], experiment: {}} : run);
+    .map(run => run.text ? {scenario: run.text.scenario, isText: true, events: [], experiment: {}} : run);
 const runs = entries.filter(run => !run.comparedWithNext);
 /// The steps, and then the runs that they are compared with. The functions below take an index into this list.
 const recordings = [...runs];

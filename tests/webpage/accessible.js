@@ -10,7 +10,7 @@ const rules = {runOnly: ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa',
     let found = 0, looked = 0;
     for (const file of pages) {
         for (const [width, dark] of [[1280, false], [1280, true], [360, false], [360, true]]) {
-            const page = await Page.open(file, {width, height: 800, dark, mobile: width < 500});
+            const page = await Page.open(file, {width, height: 800, dark});
             await page.run(readFileSync(axe, 'utf8') + '; 0');
             const look = async when => {
                 ++looked;

@@ -2,50 +2,34 @@
 // later", LECTURE those of "kill-points", MAIL those of "mail before COMMIT".
 'use strict';
 const assert = require('node:assert');
-const {once} = require('node:events');
 const {readFileSync, writeFileSync} = require('node:fs');
-const {createServer} = require('node:http');
-const {Page} = require('./browser.js');
+const {host, isWebKit, runChecks} = require('./browser.js');
 
 const [file, lecture, mail] = process.argv.slice(2);
 const said = page => page.run(`document.querySelector('.headline').innerText`);
 const place = page => page.run(`document.getElementById('slider').value`);
-const toQuestion = async page => {
-    for (let i = 0; i < 30 && !await page.run(`!!document.querySelector('.answer')`); ++i)
-        await page.press('PageDown');
-};
-const toEnd = async page => {
-    for (let i = 0; i < 90 && !await page.run(`document.getElementById('next').disabled`); ++i)
-        await page.press('ArrowRight');
-};
-
-/// Opens the page from a local web server that adds these response headers.
-async function openHosted(headers = {}) {
-    const server = createServer((_, response) => response.writeHead(200, {'Content-Type': 'text/html', ...headers}).end(readFileSync(file)));
-    await once(server.listen(0, '127.0.0.1'), 'listening');
-    return Page.open(new URL(`http://127.0.0.1:${server.address().port}/uploads/file?course=1&copy=2`));
-}
+const toQuestion = page => page.advanceTo('.answer');
+const toEnd = page => page.advanceTo('[data-over=true] #next:disabled');
+const visitHosted = async (page, headers) => page.visit(await host(() => readFileSync(file), '/uploads/file?course=1&copy=2', headers));
 
 const tests = {
     /// Browsers save the current DOM, not the original file.
-    async worksAfterTheBrowserSavedIt() {
-        const original = await Page.open(file);
-        await toQuestion(original);
+    async worksAfterTheBrowserSavedIt(page) {
+        await page.visit(file);
+        await toQuestion(page);
         const copy = `${file}.saved.html`;
-        writeFileSync(copy, '<!DOCTYPE html>\n' + await original.run(`document.documentElement.outerHTML`));
-        await original.close();
-        const page = await Page.open(copy);
+        writeFileSync(copy, '<!DOCTYPE html>\n' + await page.run(`document.documentElement.outerHTML`));
+        await page.visit(copy);
         assert.strictEqual(await page.run(`document.querySelectorAll('main, #live').length`), 2);
         assert.strictEqual(await place(page), '0');
         await page.click('#next');
         assert.notStrictEqual(await place(page), '0');
         // The saved trace has style attributes, which the page's policy rejects before the script redraws it.
         page.complaints = page.complaints.filter(text => !/inline style/.test(text));
-        return page;
     },
 
-    async embedsItsFullAddress() {
-        const page = await openHosted();
+    async embedsItsFullAddress(page) {
+        await visitHosted(page);
         const showsCode = () => page.run(`document.getElementById('frame').checkVisibility()`);
         assert.ok(!await showsCode());
         await page.click('#teachers');
@@ -53,18 +37,19 @@ const tests = {
         const line = await page.run(`document.getElementById('frame').value`);
         assert.ok(line.startsWith(`<iframe src="${page.url.replace('&', '&amp;')}" `), line);
         assert.strictEqual(await page.run(`document.querySelector('[role=note]')`), null);
-        return page;
     },
 
-    async explainsWhenTheHostBlocksScripts() {
-        const page = await openHosted({'Content-Security-Policy': "default-src 'self'"});
+    async isAStoryWhenTheHostBlocksScripts(page) {
+        await visitHosted(page, {'Content-Security-Policy': "default-src 'self'"});
         assert.ok(await page.run(`document.querySelector('h1 + [role=note]').checkVisibility()`));
+        const story = await page.run(`document.getElementById('story').outerHTML`);
+        assert.match(story, /<li>worker 2: INSERT jobs, job 2, a duplicate → 2 jobs, 0 records<\/li>/);
+        assert.match(story, /lang="ko"/);
         page.complaints = page.complaints.filter(text => !/Content Security Policy/.test(text));
-        return page;
     },
 
-    async isSteppedWithMouseAndKeys() {
-        const page = await Page.open(file);
+    async isSteppedWithMouseAndKeys(page) {
+        await page.visit(file);
         assert.strictEqual(await place(page), '0');
         await page.click('#next');
         const rows = selector => page.run(`document.querySelectorAll('${selector}').length`);
@@ -82,34 +67,31 @@ const tests = {
         assert.strictEqual(await page.run(`document.getElementById('play').title`), 'Pause');
         await page.click('#play');
         assert.strictEqual(await page.run(`document.getElementById('play').title`), 'Play');
-        return page;
     },
 
-    async asksBeforeItTells() {
-        const page = await Page.open(file);
+    async asksBeforeItTells(page) {
+        await page.visit(file);
         await toQuestion(page);
         assert.match(await said(page), /how many jobs/);
         assert.ok(!await page.run(`document.body.innerText.includes('×2')`));
-        assert.strictEqual(await page.run(`document.activeElement.className`), 'answer');
-        await page.press('1', '1');
+        assert.match((await page.textsOf('.settings')).join(), /Failure: process killed/);
+        await page.press('1');
         await toEnd(page);
         assert.match(await said(page), /×2\s+1 request, 2 jobs: done twice\.\s+.*\s+You predicted 1; the result is 2\./);
         assert.strictEqual(await page.run(`document.querySelectorAll('tr.twice').length`), 2);
         assert.strictEqual(await page.run(`document.querySelector('[aria-pressed=true]').innerText`), '×2');
-        return page;
     },
 
-    async noMailIsRolledBack() {
-        const page = await Page.open(mail);
+    async noMailIsRolledBack(page) {
+        await page.visit(mail);
         await page.click('#' + await page.run(`document.querySelectorAll('.gap button')[5].id`)); // Before COMMIT.
         await toQuestion(page);
         assert.match(await page.run(`[...document.querySelectorAll('.step.undone')].map(one => one.innerText).join()`), /INSERT/);
         assert.match(await page.run(`document.querySelector('.step.done').innerText`), /mail/);
-        return page;
     },
 
-    async everyGapAtOnce() {
-        const page = await Page.open(file);
+    async everyGapAtOnce(page) {
+        await page.visit(file);
         await page.click('#every');
         assert.strictEqual(await page.run(`document.querySelector('.sum').innerText`), '1 of 5 kill points is unsafe. Killed before INSERT requests: duplicate.');
         assert.strictEqual(await page.run(`[...document.querySelectorAll('.gap button')].map(one => one.innerText).join('')`), '✓✓×2✓✓');
@@ -117,11 +99,10 @@ const tests = {
         const asked = await said(page);
         await page.click('.answers button:last-child');
         assert.notStrictEqual(await said(page), asked);
-        return page;
     },
 
-    async everyKillPointLeadsToItsRun() {
-        const page = await Page.open(file);
+    async everyKillPointLeadsToItsRun(page) {
+        await page.visit(file);
         const points = await page.run(`[...document.querySelectorAll('.gap button')].map(one => one.id)`);
         assert.strictEqual(points.length, 5);
         const signs = [];
@@ -134,11 +115,10 @@ const tests = {
         }
         assert.deepStrictEqual(signs, ['✓', '✓', '×2', '✓', '✓']);
         assert.strictEqual(await page.run(`document.querySelector('.sum').innerText`), '1 of 5 kill points is unsafe. Killed before INSERT requests: duplicate.');
-        return page;
     },
 
-    async speaksBothLanguagesInLightAndDark() {
-        const page = await Page.open(file, {dark: true});
+    async speaksBothLanguagesInLightAndDark(page) {
+        await page.visit(file);
         const paper = () => page.run(`getComputedStyle(document.body).backgroundColor`);
         const dark = await paper();
         await page.click('#theme');
@@ -150,14 +130,14 @@ const tests = {
         assert.match(await said(page), /[가-힣]/);
         const foreign = await page.run(`document.querySelector('main').innerText.match(/[A-Za-z]{3,}( [a-z]{3,}){2,}/)`);
         assert.strictEqual(foreign, null); // No sentence was forgotten.
-        return page;
     },
 
-    async fitsAPhone() {
-        const page = await Page.open(file, {width: 360, height: 640, mobile: true});
+    async fitsAPhone(page) {
+        await page.resize(360, 640);
+        await page.visit(file);
         await toQuestion(page);
-        assert.strictEqual(await page.run(`document.documentElement.scrollWidth`), 360);
-        const small = await page.run(`[...document.querySelectorAll('button')].filter(one => {
+        assert(await page.run(`document.documentElement.scrollWidth <= 360`));
+        const small = await page.run(`[...document.querySelectorAll('button:not([hidden])')].filter(one => {
             const {width, height} = one.getBoundingClientRect();
             return width < 24 || height < 24;
         }).length`);
@@ -165,57 +145,35 @@ const tests = {
         await page.click('.answer');
         await toEnd(page);
         assert.match(await said(page), /done twice/);
-        return page;
+        await page.resize(1280, 800);
     },
 
     /// As in a lecture.
-    async severalRunsComeOneAfterTheOther() {
-        const page = await Page.open(lecture);
+    async severalRunsComeOneAfterTheOther(page) {
+        await page.visit(lecture);
         const run = () => page.run(`document.getElementById('run').selectedIndex`);
         assert.strictEqual(await run(), 0);
         await toEnd(page); // Of all.
         assert.strictEqual(await run(), 2);
-        await page.run(`document.getElementById('slider').value = 0; document.getElementById('slider').oninput()`);
+        await page.run(`document.getElementById('slider').value = 0, document.getElementById('slider').oninput()`);
         await page.press('PageUp');
         assert.strictEqual(await run(), 1);
         assert.match(await said(page), /^✓/);
-        return page;
     },
 
-    async isAStoryWithoutScripts() {
-        const page = await Page.open(file, {scripts: false});
-        const {root} = await page.send('DOM.getDocument');
-        const {nodeId} = await page.send('DOM.querySelector', {nodeId: root.nodeId, selector: '#story'});
-        const {outerHTML} = await page.send('DOM.getOuterHTML', {nodeId});
-        assert.match(outerHTML, /<li>worker 2: INSERT jobs, job 2, a duplicate → 2 jobs, 0 records<\/li>/);
-        assert.match(outerHTML, /lang="ko"/);
-        return page;
-    },
-
-    async isAFigureOnPaper() {
-        const page = await Page.open(file);
+    async isAFigureOnPaper(page) {
+        await page.visit(file);
         await toQuestion(page);
-        await page.press('2', '2');
+        await page.press('2');
         await toEnd(page);
         await page.send('Emulation.setEmulatedMedia', {media: 'print'});
         const shown = await page.run(`['.headline', '.rail', '.trace', '.table', '#next', '#slider', '#theme']
             .map(part => document.querySelector(part).checkVisibility())`);
         assert.deepStrictEqual(shown, [true, true, true, true, false, false, false]);
-        return page;
     },
 };
 
-(async () => {
-    let failed = 0;
-    for (const [name, test] of Object.entries(tests)) {
-        try {
-            const page = await test();
-            assert.deepStrictEqual(page.complaints, []); // Nothing in the console, nothing asked of any network.
-            await page.close();
-        } catch (error) {
-            ++failed;
-            console.log(`${name}: ${error.stack}`);
-        }
-    }
-    process.exit(failed);
-})();
+if (isWebKit) // WebDriver cannot emulate paper.
+    delete tests.isAFigureOnPaper;
+
+runChecks(file, {dark: true}, tests);

@@ -1,107 +1,97 @@
-// Debian's Chromium without a window, told what to do through a pipe (chromedevtools.github.io/devtools-protocol).
+// The page under test, in Chromium or, with RETRYLAB_BROWSER=webkit, in WebKit.
 'use strict';
-const {spawn} = require('node:child_process');
-const {mkdtempSync, rmSync} = require('node:fs');
-const {tmpdir} = require('node:os');
-const {join} = require('node:path');
+const assert = require('node:assert');
+const {once} = require('node:events');
+const {createServer} = require('node:http');
 const {pathToFileURL} = require('node:url');
 
-class Page {
-    static async open(file, {width = 1280, height = 800, scripts = true, dark = false, mobile = false} = {}) {
+const isWebKit = process.env.RETRYLAB_BROWSER === 'webkit';
+const {Browser} = require(isWebKit ? './webkit.js' : './chromium.js');
+
+class Page extends Browser {
+    static async open(file, {width = 1280, height = 800, dark = false} = {}) {
         const page = new Page;
-        page.complaints = []; // What the page said to the console, and what it asked the network for.
-        page.profile = mkdtempSync(join(tmpdir(), 'page-'));
-        const program = process.env.CHROMIUM || 'chromium';
-        page.process = spawn(program, ['--headless=new', '--no-sandbox', '--disable-gpu', '--disable-dev-shm-usage', '--no-first-run',
-            '--disable-background-networking', '--disable-component-update', '--disable-sync', '--remote-debugging-pipe',
-            `--user-data-dir=${page.profile}`, 'about:blank'], {stdio: ['ignore', 'ignore', 'ignore', 'pipe', 'pipe']});
-        page.waiting = new Map();
-        page.listeners = new Map();
-        page.number = 0;
-        let rest = '';
-        page.process.stdio[4].setEncoding('utf8').on('data', data => {
-            const messages = (rest + data).split('\0');
-            rest = messages.pop();
-            messages.forEach(message => page.take(JSON.parse(message)));
-        });
-        const {targetInfos} = await page.send('Target.getTargets');
-        const {targetId} = targetInfos.find(target => target.type === 'page');
-        page.session = (await page.send('Target.attachToTarget', {targetId, flatten: true})).sessionId;
-        for (const part of ['Page', 'Runtime', 'Log', 'Network'])
-            await page.send(`${part}.enable`);
-        await page.send('Emulation.setDeviceMetricsOverride', {width, height, deviceScaleFactor: 1, mobile});
-        await page.send('Emulation.setEmulatedMedia', {features: [{name: 'prefers-color-scheme', value: dark ? 'dark' : 'light'}]});
-        await page.send('Emulation.setScriptExecutionDisabled', {value: !scripts});
-        page.url = (file instanceof URL ? file : pathToFileURL(file)).href;
-        const loaded = page.next('Page.loadEventFired');
-        await page.send('Page.navigate', {url: page.url});
-        await loaded;
+        page.complaints = []; // Errors of the page's script. Chromium also reports the console and requests to the network.
+        await page.start(dark);
+        await page.resize(width, height);
+        await page.visit(file);
         return page;
     }
 
-    take(message) {
-        if (message.id) {
-            const {resolve, reject} = this.waiting.get(message.id);
-            this.waiting.delete(message.id);
-            message.error ? reject(new Error(message.error.message)) : resolve(message.result);
-            return;
+    /// Opens a page as a new reader does.
+    async visit(file) {
+        if (this.url) {
+            await this.run('(() => { try { sessionStorage.clear(); } catch { /* It is denied. */ } })()');
+            await this.navigate('about:blank');
         }
-        const {method, params} = message;
-        if (method === 'Runtime.exceptionThrown')
-            this.complaints.push(params.exceptionDetails.exception?.description || params.exceptionDetails.text);
-        if (method === 'Log.entryAdded' || method === 'Runtime.consoleAPICalled')
-            this.complaints.push(params.entry?.text || JSON.stringify(params.args));
-        if (method === 'Network.requestWillBeSent' && params.request.url !== this.url)
-            this.complaints.push(`asked for ${params.request.url}`);
-        this.listeners.get(method)?.(params);
-    }
-
-    send(method, params = {}) {
-        const id = ++this.number;
-        const answer = new Promise((resolve, reject) => this.waiting.set(id, {resolve, reject}));
-        this.process.stdio[3].write(JSON.stringify({id, method, params, sessionId: this.session}) + '\0');
-        return answer;
-    }
-
-    next(method) {
-        return new Promise(resolve => this.listeners.set(method, resolve));
-    }
-
-    async run(expression) {
-        const {result, exceptionDetails} = await this.send('Runtime.evaluate', {expression, returnByValue: true, awaitPromise: true});
-        if (exceptionDetails)
-            throw new Error(exceptionDetails.exception?.description || exceptionDetails.text);
-        return result.value;
+        this.url = (file instanceof URL ? file : pathToFileURL(file)).href;
+        await this.navigate(this.url);
     }
 
     /// A real click in the middle of the first element that matches.
     async click(selector) {
-        const place = await this.run(`(() => {
-            const element = document.querySelector(${JSON.stringify(selector)});
+        await this.clickAt(await this.run(`(element => {
             element.scrollIntoView({block: 'center'});
             const {x, y, width, height} = element.getBoundingClientRect();
-            return {x: x + width / 2, y: y + height / 2};
-        })()`);
-        for (const type of ['mousePressed', 'mouseReleased'])
-            await this.send('Input.dispatchMouseEvent', {type, ...place, button: 'left', clickCount: 1});
+            return {x: Math.round(x + width / 2), y: Math.round(y + height / 2)};
+        })(document.querySelector(${JSON.stringify(selector)}))`));
     }
 
-    async press(key, text) {
-        await this.send('Input.dispatchKeyEvent', {type: 'keyDown', key, code: key, text, windowsVirtualKeyCode: {Enter: 13}[key]});
-        await this.send('Input.dispatchKeyEvent', {type: 'keyUp', key, code: key});
+    waitFor(condition) {
+        return this.run(`new Promise(resolve => {
+            const check = () => (${condition}) ? resolve(true) : requestAnimationFrame(check);
+            check();
+        })`);
     }
 
-    async picture(wholePage = false) {
-        const {data} = await this.send('Page.captureScreenshot', {captureBeyondViewport: wholePage});
-        return Buffer.from(data, 'base64');
+    /// The texts of the visible elements that match.
+    textsOf(selector) {
+        return this.run(`[...document.querySelectorAll(${JSON.stringify(selector)})].filter(one => one.checkVisibility()).map(one => one.innerText)`);
     }
 
-    async close() {
-        const ended = new Promise(resolve => this.process.on('exit', resolve));
-        await this.send('Browser.close').catch(() => {});
-        await ended;
-        rmSync(this.profile, {recursive: true, force: true, maxRetries: 5});
+    async countOf(selector) {
+        return (await this.textsOf(selector)).length;
+    }
+
+    /// Presses Page Down until something that matches is visible.
+    async advanceTo(selector) {
+        for (let i = 0; await this.countOf(selector) === 0; ++i) {
+            assert(i < 120, `Page Down does not lead to ${selector}`);
+            await this.press('PageDown');
+        }
+    }
+
+    /// Opens a slide, by its index or its scenario, as if for the first time.
+    openAfresh(slide) {
+        const index = typeof slide === 'number' ? slide : `runs.findIndex(run => run.scenario === '${slide}')`;
+        return this.run(`progress.runs = {}, shown.requests.clear(), choose(${index})`);
     }
 }
 
-module.exports = {Page};
+/// Serves contentOf(path) on a free local port, with these response headers. Returns the address of `path`.
+async function host(contentOf, path, headers = {}) {
+    const server = createServer((request, response) => response.writeHead(200, {'Content-Type': 'text/html', ...headers}).end(contentOf(request.url)));
+    await once(server.listen(0, '127.0.0.1').unref(), 'listening');
+    return new URL(`http://127.0.0.1:${server.address().port}${path}`);
+}
+
+/// Runs the checks on one page, reports each failure, and ends the process.
+async function runChecks(file, screen, checks) {
+    const page = await Page.open(file, screen);
+    let failed = 0;
+    for (const [name, check] of Object.entries(checks)) {
+        try {
+            await check(page);
+            assert.deepStrictEqual(page.complaints.splice(0), []);
+        } catch (error) {
+            ++failed;
+            console.log(`${name}: ${error.stack}`);
+        }
+    }
+    await page.close();
+    process.exit(failed);
+}
+
+const PHONE = {width: 390, height: 844};
+
+module.exports = {Page, PHONE, host, isWebKit, runChecks};

@@ -8,11 +8,8 @@ const [file, title, signs] = process.argv.slice(2);
 (async () => {
     const page = await Page.open(file);
     try {
-        await page.run(`new Promise(resolve => {
-            const check = () => document.getElementById('run') ? resolve() : requestAnimationFrame(check);
-            check();
-        })`);
-        await page.run('choose(runs.length - 1); go(last())');
+        await page.waitFor(`document.getElementById('run')`);
+        await page.run('choose(runs.length - 1), go(last())');
         assert.strictEqual(await page.run('document.querySelector("h1").textContent'), title);
         assert.strictEqual(await page.run('[...document.querySelectorAll(".cells button")].map(cell => cell.textContent).join()'), signs);
         await page.click('.cells button');

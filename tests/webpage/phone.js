@@ -1,11 +1,11 @@
 // node phone.js LECTURE: on a phone and on a laptop, each question is in view with its kill point, and each result with its evidence.
 'use strict';
 const assert = require('node:assert');
-const {Page} = require('./browser');
+const {Page, PHONE} = require('./browser');
 
 const isInView = selector => `[...document.querySelectorAll('${selector}')].every(element => {
     const box = element.getBoundingClientRect();
-    return box.top >= 0 && box.bottom <= innerHeight && box.right <= innerWidth;
+    return box.top >= 0 && box.bottom <= document.querySelector('.controls').offsetTop && box.right <= innerWidth;
 })`;
 
 async function checkLecture(file, screen, evidence) {
@@ -16,7 +16,8 @@ async function checkLecture(file, screen, evidence) {
         for (const language of ['en', 'ko']) {
             for (let run = 0; run < count; ++run) {
                 const where = `${screen.width} px, ${language}, step ${run + 1}`;
-                await page.run(`shown.language = '${language}'; choose(${run})`);
+                await page.run(`shown.language = '${language}'`);
+                await page.openAfresh(run);
                 if (await page.run(`runs[${run}].isText`)) {
                     assert(await page.run(`document.querySelector('.words').textContent.length > 20`), where);
                     continue;
@@ -43,7 +44,7 @@ async function checkLecture(file, screen, evidence) {
 }
 
 async function main() {
-    await checkLecture(process.argv[2], {width: 390, height: 844, mobile: true}, '.words, .headline, .beside > :first-child .layer, .beside > .tables:first-child .table');
+    await checkLecture(process.argv[2], PHONE, '.words, .headline, .beside > :first-child .layer, .beside > .tables:first-child .table');
     await checkLecture(process.argv[2], {width: 1366, height: 650}, '.words, .headline, .table, .layer, .trace');
 }
 

@@ -89,11 +89,12 @@ async function main() {
     const expected = JSON.parse(readFileSync(process.argv[3], 'utf8')), page = await Page.open(process.argv[2]);
     try {
         for (const width of [1400, 340]) {
-            await page.send('Emulation.setDeviceMetricsOverride', {width, height: 800, deviceScaleFactor: 1, mobile: width < 500});
+            await page.resize(width, 800);
             for (const [language, steps] of Object.entries(expected)) {
                 for (const [run, step] of steps.entries()) {
                     const where = `${width} px, ${language}, step ${run + 1}`;
-                    await page.run(`shown.language = '${language}'; shown.requests.clear(); choose(${run})`);
+                    await page.run(`shown.language = '${language}'`);
+                    await page.openAfresh(run);
                     await checkStep(page, step, where);
                     if (run === 0) {
                         assert.strictEqual(await page.run(`document.querySelector('.trace').matches('.thin')`), width < 500, where);

@@ -125,6 +125,7 @@ struct EvidenceOptions
     int differingEvent = -1;
     bool hasCells = false;
     bool showsStorage = false;
+    bool isCovered = false;
 };
 
 /// With cells, there is a trace for each request that has been sent. Otherwise there is one.
@@ -145,7 +146,10 @@ QJsonObject evidenceJson(const Recording &run, const EvidenceOptions &options, T
 {
     QJsonObject json;
     RunReader reader(run);
-    if (options.askedAt >= 0) {
+    if (options.isCovered) {
+        const QJsonObject known = traceJson(coveredTrace(run, options.askedAt), -1, texts);
+        json[u"tracesAtQuestion"] = QJsonObject{{QStringLiteral("all"), QJsonArray{known}}};
+    } else if (options.askedAt >= 0) {
         reader.advanceTo(options.askedAt);
         json[u"tracesAtQuestion"] = tracesJson(reader, options, texts);
     }
@@ -227,7 +231,7 @@ QJsonObject guaranteesJson(const GuaranteeTable &table, Texts &texts)
 QJsonObject textsOfTextSlide(const SavedRun &saved, Texts &texts)
 {
     const Slide slide = slideOf(saved);
-    const int title = texts(markedTitle(slide.title, slide.options));
+    const int title = texts(slide.title);
     QJsonObject step{{QStringLiteral("name"), title},
                      {QStringLiteral("title"), title},
                      {QStringLiteral("caption"), texts(withBullets(slide.caption))}};
@@ -249,12 +253,12 @@ QJsonObject textsOfRun(const SavedRun &saved, bool isSweep, Texts &texts)
 {
     const Recording &run = saved.recording;
     const Slide slide = slideOf(saved);
-    const QString title = markedTitle(slide.title, slide.options);
+    const QString &title = slide.title;
     const Design &design = run.experiment.design, &retry = run.experiment.designOfTry(2);
     QJsonObject words{
         {QStringLiteral("name"), texts(title)},
         {QStringLiteral("title"), texts(saved.scenario.isEmpty() && saved.name.isEmpty() ? design.title() : title)},
-        {QStringLiteral("settings"), texts(stepSettings(saved).join(u" · "))},
+        {QStringLiteral("settings"), texts(slide.options.isCovered() ? QString() : stepSettings(saved).join(u" · "))},
         {QStringLiteral("panels"), QJsonArray{slide.options.showsTimeline, slide.options.showsTables || asksForRows(slide)}},
         {QStringLiteral("caption"), texts(slide.caption)},
         {QStringLiteral("answerTitle"), texts(slide.answerTitle)},
@@ -277,8 +281,9 @@ QJsonObject textsOfRun(const SavedRun &saved, bool isSweep, Texts &texts)
                                                   : std::pair(slide.prediction, qsizetype(-1));
     const EvidenceOptions options{.request = slide.options.request,
                                   .askedAt = askedAt,
-                                  .hasCells = !saved.comparedRun && hasSeveralOperations(end),
-                                  .showsStorage = slide.options.showsStorage};
+                                  .hasCells = !saved.comparedRun && !slide.options.isCovered() && hasSeveralOperations(end),
+                                  .showsStorage = slide.options.showsStorage,
+                                  .isCovered = slide.options.isCovered()};
     words[u"evidence"] = saved.comparedRun ? comparisonJson(saved, options, askedAt, texts) : evidenceJson(run, options, texts);
     if (question)
         words[u"ask"] = questionJson(saved, askedAt, *question, end, texts);
@@ -376,6 +381,7 @@ QJsonObject pageData(const QList<SavedRun> &runs)
         {QStringLiteral("firstDifference"), WebPageText::tr("first difference")},
         {QStringLiteral("trace"), WebPageText::tr("Trace")},
         {QStringLiteral("goOn"), WebPageText::tr("Skip")},
+        {QStringLiteral("covered"), WebPageText::tr("The server is covered until you vote.")},
         {QStringLiteral("askAgain"), WebPageText::tr("Ask again")},
         {QStringLiteral("sent"), WebPageText::tr("sent")},
         {QStringLiteral("noRows"), WebPageText::tr("no rows")},

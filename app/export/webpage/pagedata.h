@@ -29,7 +29,7 @@ namespace retrylab {
 ///     evidence:
 ///       result            {headline: [text, detail, tone], why: [title, paragraphs…]} at the end
 ///       traces            {all, selected}: one trace (see pagetrace.h), or one for each request and the request to show first
-///       tracesAtQuestion  the same, built from the events before the question
+///       tracesAtQuestion  the same, built from the events before the question, or coveredTrace()
 ///       storage           [number of events, [title, fsync, note, [name, subtitle, is wiped, [text, state]…]…]] for each change
 ///       grids, requests   with several operations: their cells (see pagetraffic.h), and the name and result of each
 ///       compared          in a comparison: the evidence of run A. Both runs have `headings`: [before the end, at the end]

@@ -2,6 +2,7 @@
 
 #include "export/lecture/slideanswer.h"
 #include "narration/prediction.h"
+#include "support/i18n/contexts.h"
 
 using namespace Qt::StringLiterals;
 
@@ -30,6 +31,13 @@ QJsonObject questionJson(const SavedRun &step, qsizetype at, const CrashQuestion
     if (question.topic == CrashQuestion::Topic::RowsAfterCrash) {
         json[u"answeredAt"] = slideAnswerOf(step).position;
         json[u"answer"] = texts(crashRowsSentence(end));
+    }
+    if (!question.hasAnswer()) {
+        const QString cause = slideOf(step).uncoveredTitle;
+        json[u"isVote"] = true;
+        json[u"at"] = 0;
+        json[u"answeredAt"] = at;
+        json[u"answer"] = texts(cause.isEmpty() ? WebPageText::tr("What will happen?") : cause);
     }
     return json;
 }

@@ -17,6 +17,7 @@ namespace retrylab {
 ///   label       shown before the choices once they are marked
 ///   answeredAt  if it is about the crash: the number of events before the state that answers it
 ///   answer      the headline from there until the end
+///   isVote      no choice is right. It is asked at the start, with the server covered, and the cover lifts at `answeredAt`
 QJsonObject questionJson(const SavedRun &step, qsizetype at, const CrashQuestion &question, const Moment &end,
                          JsonPool<QString> &texts);
 

@@ -1,5 +1,8 @@
 #include "export/webpage/pagetrace.h"
 
+#include "support/i18n/contexts.h"
+#include "trace/tracecaptions.h"
+
 #include <algorithm>
 #include <utility>
 
@@ -19,6 +22,28 @@ RunTrace RunReader::trace(int request) const
 {
     const bool isSent = request < m_now.assessment().requestCount();
     return buildTrace(m_run.events, m_index, m_now, {.request = isSent ? request : -1, .hasFixedColumns = true});
+}
+
+RunTrace coveredTrace(const Recording &run, qsizetype position)
+{
+    constexpr int clientLane = 0, serverLane = 1;
+    RunReader reader(run);
+    reader.advanceTo(position);
+    RunTrace known{.lanes = {{.title = clientName(run.experiment, 0)},
+                             {.kind = TraceLane::Kind::Worker, .title = TimelineText::tr("worker")}},
+                   .rows = {}};
+    for (const TraceRow &row : reader.trace(-1).rows) {
+        const Event &event = run.events[row.event];
+        TraceRow own{row.kind, -1, -1, clientLane, row.actor, row.caption};
+        if (event.kind == EventKind::RequestSent) {
+            own.arrow = TraceRow::Arrow::Sent;
+            own.target = serverLane;
+        } else if (event.kind != EventKind::ClientTimedOut && (event.kind != EventKind::Replied || event.lost || event.late)) {
+            continue;
+        }
+        known.rows << own;
+    }
+    return known;
 }
 
 QJsonObject traceJson(const RunTrace &trace, int differingEvent, JsonPool<QString> &texts)

@@ -28,6 +28,10 @@ private:
     TraceIndex m_index;
 };
 
+/// What the client alone knows after this many events: its requests, the replies that it got and its timeouts. The rows come
+/// before the first event, because their positions would show how much the server did.
+RunTrace coveredTrace(const Recording &run, qsizetype position);
+
 /// A trace for resources/webpage/trace.js. Texts are indices into the pool, and enums are numbers.
 ///
 ///   lanes    [kind, title, short title, column]

@@ -103,14 +103,16 @@ QByteArray staticGuarantees(const GuaranteeTable &table)
 QByteArray staticStep(const SavedRun &run, const QString &number)
 {
     const Slide slide = slideOf(run);
-    QByteArray html = textElement("h2", number + markedTitle(slide.title, slide.options));
+    QByteArray html = textElement("h2", number + slide.title);
     if (run.commit && run.commitCut) {
         return html + textElement("p", withBullets(slide.caption)) +
                htmlOfElements(commitFrameElements(*run.commit, *run.commitCut).last().toArray()) + '\n';
     }
     if (run.isText())
         return html + textElement("p", withBullets(slide.caption)) + (run.guarantees ? staticGuarantees(*run.guarantees) : "");
-    html += textElement("p", slide.caption) + textElement("p", stepSettings(run).join(u" · "));
+    const QByteArray settings = textElement("p", stepSettings(run).join(u" · "));
+    const bool isCovered = slide.options.isCovered();
+    html += textElement("p", slide.caption) + (isCovered ? staticTrace(coveredTrace(run.recording, slide.askedAt)) : settings);
     QByteArray answer = textElement("h3", slide.answerTitle) + textElement("p", slide.fullConclusion());
     if (run.comparedRun) {
         const auto titles = pairTitles(endOf(*run.comparedRun), endOf(run.recording));
@@ -123,7 +125,9 @@ QByteArray staticStep(const SavedRun &run, const QString &number)
     if (!slide.prediction)
         return html + answer;
     const auto [question, detail] = wordsOf(*slide.prediction);
-    const QString result = answerLabel(*slide.prediction) + u' ' + resultText(*slide.prediction, endOf(run.recording));
+    const QString result = isCovered
+                               ? slide.uncoveredTitle
+                               : answerLabel(*slide.prediction) + u' ' + resultText(*slide.prediction, endOf(run.recording));
     return html + textElement("h3", question) + textElement("p", detail) +
            textElement("p", choicesOf(*slide.prediction).join(u" / ")) + "<details>" +
            textElement("summary", WebPageText::tr("Show the answer")) + textElement("p", result) + answer + "</details>\n";

@@ -1,5 +1,6 @@
 // Runs as a web page: the same as in the app, in a browser.
 #include "model/history/recordcopies.h"
+#include "course/progress/report.h"
 #include "export/lecture/scenario.h"
 #include "export/lecture/slide.h"
 #include "export/runfile/runfile.h"
@@ -23,6 +24,7 @@
 #include <QJsonObject>
 #include <QProcess>
 #include <QRandomGenerator>
+#include <QScopedValueRollback>
 #include <QStandardPaths>
 
 using namespace retrylab;
@@ -155,6 +157,7 @@ class TestWebPage : public QObject
     Q_OBJECT
 
     QTemporaryDir m_folder;
+    bool m_usesWebKit = false;
 
     QString write(const QString &name, const QByteArray &bytes)
     {
@@ -164,10 +167,15 @@ class TestWebPage : public QObject
         return file.fileName();
     }
     /// What node says; empty where it fails, which fails the test.
-    static QByteArray node(const QStringList &arguments)
+    QByteArray node(const QStringList &arguments) const
     {
         QProcess process;
-        process.start(QStringLiteral("node"), arguments);
+        if (m_usesWebKit)
+            process.start("xvfb-run", QStringList{"--auto-servernum", "--server-args=-screen 0 1600x1200x24", "env",
+                                                  "RETRYLAB_BROWSER=webkit", "node"} +
+                                          arguments);
+        else
+            process.start("node", arguments);
         if (!process.waitForFinished(waitLimitMs()) || process.exitCode() != 0) {
             QTest::qFail(process.readAllStandardOutput() + process.readAllStandardError(), __FILE__, __LINE__);
             return {};
@@ -280,14 +288,23 @@ private Q_SLOTS:
     {
         SKIP_WITHOUT("chromium");
         const QString page = m_folder.filePath("chapter.html");
-        QCOMPARE(retrylabRun({"lecture", "-o", page}).code, 0);
+        QCOMPARE(retrylabRun({"lecture", "-o", page, "--lang", "en"}).code, 0);
         QFile written(page);
         QVERIFY(written.open(QIODevice::ReadOnly));
         const QByteArray html = written.readAll();
         QVERIFY(html.contains("<td class=\"fails\">∅ lost</td>"));
-        QVERIFY(html.contains("<h2>5. Killed before COMMIT") && html.contains("right after the crash: (0, 0)</p>"));
+        QVERIFY(html.contains(". Killed before COMMIT") && html.contains("right after the crash: (0, 0)</p>"));
+        const QByteArray covered = html.sliced(html.indexOf("What does the client know? (2 of 3)</h2>"));
+        QVERIFY(!covered.first(covered.indexOf("<details>")).contains("killed"));
         node({kScripts + "phone.js", page});
         node({kScripts + "questions.js", page});
+        const SavedRun other = recordedStep(LabTest::experiment(), "Other");
+        node({kScripts + "place.js", page, write("other.html", pageOf({other, other}))});
+    }
+
+    void theHandInFitsAPhone()
+    {
+        QVERIFY(reportHtml({}, {}).contains(R"(<meta name="viewport" content="width=device-width, initial-scale=1">)"));
     }
 
     /// A commit concerns one request, so the rows to read after it must not grow with the tables or with an outbox's backlog.
@@ -413,6 +430,23 @@ private Q_SLOTS:
         const auto refused = webPage(steps);
         QVERIFY2(!refused && refused.error().text().contains("step 7, “The long one”"),
                  refused ? "" : qPrintable(refused.error().text()));
+    }
+
+    /// Safari and every browser on an iPhone use this engine.
+    void worksInWebKit_data()
+    {
+        QTest::addColumn<QByteArray>("test");
+        for (const char *test : {"isReadInABrowser", "paintsTheRowsOfTheTrace", "theChapterFitsAPhoneAndALaptop",
+                                 "showsGridsRequestsAndComparisons", "whatUsersWriteStaysText", "tenStepsOfTrafficFit"})
+            QTest::newRow(test) << QByteArray(test);
+    }
+    FULL_ONLY void worksInWebKit()
+    {
+        SKIP_WITHOUT("WebKitWebDriver");
+        SKIP_WITHOUT("xvfb-run");
+        QFETCH(QByteArray, test);
+        const QScopedValueRollback usesWebKit(m_usesWebKit, true);
+        QVERIFY(QMetaObject::invokeMethod(this, test));
     }
 };
 
