@@ -81,7 +81,12 @@ QString turnText(const Event &event, const Experiment &experiment)
     case EventKind::RequestSent: return event.tryNo > 1 ? action(client, UserAction::Retry) : QString();
     case EventKind::RequestLost: return action(client, UserAction::DropRequest);
     case EventKind::MessageDoubled: return action(client, UserAction::DuplicateMessage);
-    case EventKind::Replied: return event.lost ? action(client, UserAction::DropReply) : QString();
+    case EventKind::Replied:
+        if (event.lost)
+            return action(client, UserAction::DropReply);
+        return event.instead == Choice::Kind::Arrival && event.reply
+                   ? InterventionText::tr("%1 arrives").arg(replyCaption(experiment, *event.reply))
+                   : QString();
     default: return {};
     }
 }

@@ -206,6 +206,8 @@ QStringList detailedSettings(const Experiment &experiment)
                           retry.anyPayload || e.policy.retryAs == RetryAs::OtherOrder},
                          {u"rid"_s, inOneLine(e.request.rid), e.policy.retryAs == RetryAs::UpperCase && !e.sendsOrders()},
                          {SettingsText::tr("Relays"), QString::number(e.relays), e.design.hasOutbox() && e.relays > 1},
+                         {SettingsText::tr("Service call that fails"), QString::number(e.fatefulCall + 1),
+                          hasFailingService(e) && e.fatefulCall > 0},
                          {SettingsText::tr("Seed"), QString::number(e.policy.seed), usesSeed(e)},
                          {SettingsText::tr("Default interleaving"), SettingsText::tr("one step each, in turn"), isRace}});
 }
