@@ -549,7 +549,7 @@ function draw() {
     const title = isOver() && texts[told().answerTitle] || texts[told().title];
     const caption = isOver() && texts[told().conclusion] || texts[told().caption];
     const settingsLine = !run.isText && (shown.reached === 0 || isAsking()) && texts[told().settings];
-    Object.assign(document.documentElement.dataset, {started: shown.reached > 0, asking: isAsking(), over: isOver(), text: !!run.isText && !told().frames,
+    Object.assign(document.documentElement.dataset, {started: shown.reached > 0, asking: isAsking(), over: isOver(), text: !!run.isText && !told().frames && !told().guarantees,
                                                      lecture: !areOnRail(), traffic: isTraffic()});
     heading.show(title, texts, words);
     show(parts.head, caption ? el('p', {className: 'words'}, caption) : null, settingsLine ? el('p', {className: 'settings'}, settingsLine) : null,

@@ -71,7 +71,7 @@ runChecks(process.argv[2], {}, {
                 assert.strictEqual(await page.run('runs[shown.run].scenario'), scenario);
             }
             assert.strictEqual(steps.size, written.length);
-            assert.deepStrictEqual(written.slice(0, 2), ['false,false', 'true,false']); // The cache gets them first.
+            assert.deepStrictEqual([...new Set(written)].slice(0, 2), ['false,false', 'true,false']); // The cache gets them first.
             assert.strictEqual(await page.countOf('.cards, .wiped'), 2);
         }
     },

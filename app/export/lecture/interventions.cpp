@@ -120,7 +120,7 @@ QStringList interleavingLines(const Recording &run)
     turns.resize(chosenCount);
     if (turns.size() > maxTurns)
         turns = turns.first(maxTurns) << QStringLiteral("…");
-    return turns.isEmpty() ? turns : QStringList{InterventionText::tr("In this order: %1").arg(turns.join(u" → "))};
+    return turns.isEmpty() ? turns : QStringList{InterventionText::tr("First, in this order: %1").arg(turns.join(u" → "))};
 }
 
 } // namespace

@@ -40,14 +40,15 @@ QJsonArray stepElements(const CommitAnalysis &commit, const CommitFrame &frame)
     return list;
 }
 
-/// A page that was not written in the layer's previous frame moves into its place.
+/// A page that the layer did not have in the previous frame moves into its place.
 QJsonArray tileElements(const CommitScene::File &file, const CommitScene::File &previous)
 {
     QJsonArray tiles{u"div"_s, file.mayNotExist ? u"tiles doubtful"_s : u"tiles"_s};
     for (qsizetype index = 0; index < file.tiles.size(); ++index) {
         const CommitScene::Tile &tile = file.tiles[index];
         QString look = QStringList{u"blank"_s, u"old"_s, u"written"_s, u"maybe"_s, u"damaged"_s}.at(int(tile.look));
-        if (tile.look == CommitScene::Look::New && previous.tiles.value(index).look != tile.look)
+        const bool isWhole = tile.look == CommitScene::Look::Old || tile.look == CommitScene::Look::New;
+        if (isWhole && previous.tiles.value(index).look != tile.look)
             look += u" arriving"_s;
         tiles << QJsonArray{u"span"_s, look, QJsonArray{u"b"_s, QString(), tile.name}, u' ' + tile.word};
     }

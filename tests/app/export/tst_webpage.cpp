@@ -296,9 +296,9 @@ private Q_SLOTS:
         QVERIFY(html.contains(". Killed before COMMIT") && html.contains("right after the crash: (0, 0)</p>"));
         const QByteArray covered = html.sliced(html.indexOf("What does the client know? (2 of 3)</h2>"));
         QVERIFY(!covered.first(covered.indexOf("<details>")).contains("killed"));
+        const SavedRun other = recordedStep(LabTest::experiment(), "Other");
         node({kScripts + "phone.js", page});
         node({kScripts + "questions.js", page});
-        const SavedRun other = recordedStep(LabTest::experiment(), "Other");
         node({kScripts + "place.js", page, write("other.html", pageOf({other, other}))});
     }
 
