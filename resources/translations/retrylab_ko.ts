@@ -2181,6 +2181,21 @@
     </message>
 </context>
 <context>
+    <name>CommitFrame</name>
+    <message>
+        <source>The worker calls COMMIT.</source>
+        <translation>worker가 COMMIT을 호출합니다.</translation>
+    </message>
+    <message>
+        <source>A page is a block of the file.</source>
+        <translation>페이지는 파일을 이루는 블록입니다.</translation>
+    </message>
+    <message>
+        <source>Step %1: %2.</source>
+        <translation>%1단계: %2</translation>
+    </message>
+</context>
+<context>
     <name>CommitScene</name>
     <message>
         <source>mark</source>
@@ -4968,6 +4983,38 @@
     <message>
         <source>simulated power cut, which ends the traffic</source>
         <translation>전원 차단(시뮬레이션)으로 트래픽 종료</translation>
+    </message>
+    <message>
+        <source>At the start: %1, including a record of this request ID</source>
+        <translation>시작 시: %1(이 요청 번호의 완료 기록 포함)</translation>
+    </message>
+    <message>
+        <source>At the start: %1</source>
+        <translation>시작 시: %1</translation>
+    </message>
+    <message>
+        <source>%1 until after %2</source>
+        <translation>%1: %2까지 실행</translation>
+    </message>
+    <message>
+        <source>%1 waits at %2</source>
+        <translation>%1: %2에서 대기</translation>
+    </message>
+    <message>
+        <source>%1 times out</source>
+        <translation>%1: 타임아웃</translation>
+    </message>
+    <message>
+        <source>%1 arrives</source>
+        <translation>%1 도착</translation>
+    </message>
+    <message>
+        <source>First, in this order: %1</source>
+        <translation>먼저 이 순서대로: %1</translation>
+    </message>
+    <message>
+        <source>Refunded charges do not count</source>
+        <translation>환불된 결제는 세지 않음</translation>
     </message>
 </context>
 <context>
@@ -10901,6 +10948,42 @@
         <source>a kill after the last step loses the reply</source>
         <translation>마지막 단계 뒤에 강제 종료하면 응답도 유실</translation>
     </message>
+    <message>
+        <source>not compared</source>
+        <translation>비교하지 않음</translation>
+    </message>
+    <message>
+        <source>compared as JSON</source>
+        <translation>JSON으로 비교</translation>
+    </message>
+    <message>
+        <source>compared as text</source>
+        <translation>문자열로 비교</translation>
+    </message>
+    <message>
+        <source>Lease</source>
+        <translation>임대 기간</translation>
+    </message>
+    <message>
+        <source>Maximum request age</source>
+        <translation>요청의 최대 경과 시간</translation>
+    </message>
+    <message>
+        <source>Payloads</source>
+        <translation>요청 내용</translation>
+    </message>
+    <message>
+        <source>Service call that fails</source>
+        <translation>실패하는 서비스 호출</translation>
+    </message>
+    <message>
+        <source>Default interleaving</source>
+        <translation>기본 실행 순서</translation>
+    </message>
+    <message>
+        <source>one step each, in turn</source>
+        <translation>한 단계씩 번갈아</translation>
+    </message>
 </context>
 <context>
     <name>SettingsUpgrade</name>
@@ -13865,6 +13948,14 @@
         <source>Harm in %1 of %2 runs.</source>
         <translation>실행 %2회 중 %1회에서 피해가 생겼습니다.</translation>
     </message>
+    <message>
+        <source>The server is covered until you vote.</source>
+        <translation>투표할 때까지 서버는 가려져 있습니다.</translation>
+    </message>
+    <message>
+        <source>Ask again</source>
+        <translation>다시 풀기</translation>
+    </message>
 </context>
 <context>
     <name>WholeFile</name>
@@ -14620,14 +14711,6 @@
 <context>
     <name>retrylab::CommitColumn</name>
     <message>
-        <source>PRAGMA journal_mode: how SQLite makes a commit atomic</source>
-        <translation>PRAGMA journal_mode: SQLite가 커밋의 원자성을 보장하는 방식입니다</translation>
-    </message>
-    <message>
-        <source>PRAGMA synchronous: when SQLite calls fsync</source>
-        <translation>PRAGMA synchronous: SQLite가 fsync를 언제 호출할지 정합니다</translation>
-    </message>
-    <message>
         <source>Cut the power during a commit</source>
         <translation>커밋 도중에 전원 끊기</translation>
     </message>
@@ -14652,16 +14735,16 @@
         <translation>커밋 재생</translation>
     </message>
     <message>
-        <source>Move the cut from the first step to the last</source>
-        <translation>차단 시점을 첫 단계부터 마지막 단계까지 옮깁니다</translation>
-    </message>
-    <message>
         <source>With single operations, the power can also be cut inside a step</source>
         <translation>파일 연산을 하나씩 보면 단계 도중에도 전원을 끊을 수 있습니다</translation>
     </message>
     <message>
         <source>In WAL mode, EXTRA is the same as FULL.</source>
         <translation>WAL 모드에서 EXTRA는 FULL과 같습니다.</translation>
+    </message>
+    <message>
+        <source>Show the steps one by one, and then cut the power. Page Down shows one step.</source>
+        <translation>단계를 하나씩 보여 준 뒤 전원을 차단합니다. Page Down을 누르면 한 단계씩 진행합니다.</translation>
     </message>
 </context>
 <context>
@@ -14691,9 +14774,9 @@
         <translation>단계 사이를 클릭하거나 화살표 키로 전원을 끊을 시점을 고르세요.</translation>
     </message>
     <message>
-        <source>done once</source>
+        <source>safe</source>
         <extracomment>It stands between fsyncs, and must not read as their count.</extracomment>
-        <translation>한 번 처리</translation>
+        <translation>안전</translation>
     </message>
 </context>
 <context>
@@ -15521,6 +15604,17 @@
     <message>
         <source>✕ kill point</source>
         <translation>✕ 종료 지점</translation>
+    </message>
+</context>
+<context>
+    <name>retrylab::FileSettingsField</name>
+    <message>
+        <source>PRAGMA journal_mode: how SQLite makes a commit atomic</source>
+        <translation>PRAGMA journal_mode: SQLite가 커밋의 원자성을 보장하는 방식입니다</translation>
+    </message>
+    <message>
+        <source>PRAGMA synchronous: when SQLite calls fsync</source>
+        <translation>PRAGMA synchronous: SQLite가 fsync를 언제 호출할지 정합니다</translation>
     </message>
 </context>
 <context>
@@ -16361,16 +16455,28 @@ MIT 라이선스로 배포합니다. Qt는 GNU LGPL 버전 3에 따라 사용합
         <source>The supplied lecture</source>
         <translation>기본 제공 강의</translation>
     </message>
+    <message>
+        <source>Present the 20-minute lecture</source>
+        <translation>20분 강의 발표</translation>
+    </message>
+    <message>
+        <source>The supplied lecture without its optional slides</source>
+        <translation>기본 제공 강의에서 생략 가능한 슬라이드를 뺀 것입니다</translation>
+    </message>
+    <message>
+        <source>Resume the supplied lecture</source>
+        <translation>기본 제공 강의 이어서 발표</translation>
+    </message>
+    <message>
+        <source>Present it again from the slide where you left it</source>
+        <translation>중단한 슬라이드부터 다시 발표합니다</translation>
+    </message>
 </context>
 <context>
     <name>retrylab::LectureOffer</name>
     <message>
         <source>When is it safe to retry?</source>
         <translation>언제 재시도해도 안전할까요?</translation>
-    </message>
-    <message>
-        <source>The supplied lecture has %1 slides, for about 50 minutes. Each experiment asks the class for a prediction, and then runs live. Open a copy to edit or export it.</source>
-        <translation>기본 제공 강의는 슬라이드 %1장, 약 50분 분량입니다. 실험마다 학생에게 예측을 물은 뒤 그 자리에서 실행합니다. 사본을 열어 편집하거나 내보낼 수 있습니다.</translation>
     </message>
     <message>
         <source>Open the supplied lecture</source>
@@ -16395,6 +16501,14 @@ MIT 라이선스로 배포합니다. Qt는 GNU LGPL 버전 3에 따라 사용합
     <message>
         <source>Open a file…</source>
         <translation>파일 열기…</translation>
+    </message>
+    <message>
+        <source>The supplied lecture has %1 slides, for about 65 minutes. Each experiment asks the class for a prediction, and then runs live. Open a copy to edit or export it.</source>
+        <translation>기본 제공 강의는 슬라이드 %1장, 약 65분 분량입니다. 실험마다 학생에게 예측을 물은 뒤 그 자리에서 실행합니다. 사본을 열어 편집하거나 내보낼 수 있습니다.</translation>
+    </message>
+    <message>
+        <source>Present the 20-minute lecture</source>
+        <translation>20분 강의 발표</translation>
     </message>
 </context>
 <context>
@@ -17271,8 +17385,8 @@ any level</source>
         <translation>OS 캐시와 디스크에 있는 페이지</translation>
     </message>
     <message>
-        <source>Each tile is a page, a block of the file. “Maybe” means that the cut can leave it written, unwritten or torn.</source>
-        <translation>타일 하나가 파일을 이루는 블록인 페이지 하나입니다. ‘불확실’은 전원이 끊겼을 때 기록되었을 수도, 기록되지 않았을 수도, 일부만 기록되었을(찢어짐) 수도 있다는 뜻입니다.</translation>
+        <source>Each tile is a page, a block of the file. “Maybe” means that the OS may have written all, part or none of it.</source>
+        <translation>타일 하나가 파일을 이루는 블록인 페이지 하나입니다. ‘불확실’은 운영체제가 그 페이지를 전부 기록했을 수도, 일부만 기록했을 수도, 전혀 기록하지 않았을 수도 있다는 뜻입니다.</translation>
     </message>
 </context>
 <context>

@@ -90,7 +90,7 @@ private Q_SLOTS:
             const SavedRun &step = m_steps[number / 2];
             const QByteArray slide = parts->value(QString("ppt/slides/slide%1.xml").arg(number));
             const SlideAnswer answer = slideAnswerOf(step);
-            const QString text = number % 2 == 0 ? markedTitle(slideTitle(step), slideOptions(step)) + slideOf(step).caption
+            const QString text = number % 2 == 0 ? slideTitle(step) + slideOf(step).caption
                                                  : answer.title + answer.question + answer.options.join("") + answer.choice +
                                                        answer.explanation;
             QVERIFY2(textOf(slide).simplified().remove(' ').contains(text.simplified().remove(' ')), qPrintable(textOf(slide)));

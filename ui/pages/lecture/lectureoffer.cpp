@@ -89,7 +89,7 @@ void LectureOffer::retranslate()
         title->setFont(large);
     }
     m_suppliedTitle->setText(tr("When is it safe to retry?"));
-    m_suppliedText->setText(tr("The supplied lecture has %1 slides, for about 50 minutes. Each experiment asks the class for a "
+    m_suppliedText->setText(tr("The supplied lecture has %1 slides, for about 65 minutes. Each experiment asks the class for a "
                                "prediction, and then runs live. Open a copy to edit or export it.")
                                 .arg(chapterScenarios().size()));
     m_openSupplied->setText(tr("Open the supplied lecture"));
