@@ -7,6 +7,7 @@
 #include "pages/durability/durabilityview.h"
 #include "pages/lab/presentation/sidebyside.h"
 #include "pages/retention/retentionview.h"
+#include "simulation/search/raceendings.h"
 #include "trace/runtracebuilder.h"
 #include "ui/export/pairwords.h"
 #include "ui/export/printedfigure.h"
@@ -83,6 +84,9 @@ class TestPageFigures : public QObject, private WindowTest
             content.run = record(runs[name]);
         } else if (name == "level grid with an outbox") {
             content.grid = *runLevelGrid(levelGridColumns(cut), m_lab->folder(), m_lab->pool());
+        } else if (name == "interleavings") {
+            content.endings = findRaceEndings(LabTest::experiment(u"lookup-outside-no-key"))->classes;
+            content.schedule = content.endings.constFirst().story;
         } else if (name == "pair of payments") {
             content = pairOf(runs["payment"], LabTest::experiment(u"payment-with-key", "before-commit"));
         } else {
@@ -271,6 +275,7 @@ private Q_SLOTS:
                                    "pair of payments",
                                    "designs",
                                    "retention",
+                                   "interleavings",
                                    "commit"}) {
             for (const QString &language : Language::all())
                 sample.newRow(name + ", " + language) << name << language;
