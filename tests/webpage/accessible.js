@@ -24,8 +24,7 @@ const rules = {runOnly: ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa',
             for (let i = 0; i < 40 && !await page.run(`!!document.querySelector('.answer') || document.getElementById('next').disabled`); ++i)
                 await page.press('PageDown');
             await look('at the question');
-            for (let i = 0; i < 40 && !await page.run(`document.getElementById('next').disabled`); ++i)
-                await page.press('PageDown');
+            await page.advanceTo('[data-over=true]');
             await look('at the end');
             await page.click('#language');
             await look('in the other language');

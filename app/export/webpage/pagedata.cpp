@@ -382,7 +382,7 @@ QJsonObject pageData(const QList<SavedRun> &runs)
         {QStringLiteral("trace"), WebPageText::tr("Trace")},
         {QStringLiteral("goOn"), WebPageText::tr("Skip")},
         {QStringLiteral("covered"), WebPageText::tr("The server is covered until you vote.")},
-        {QStringLiteral("askAgain"), WebPageText::tr("Ask again")},
+        {QStringLiteral("askAgain"), WebPageText::tr("Answer again")},
         {QStringLiteral("sent"), WebPageText::tr("sent")},
         {QStringLiteral("noRows"), WebPageText::tr("no rows")},
         {QStringLiteral("isNew"), WebPageText::tr("new")},
