@@ -1,5 +1,6 @@
 #include "export/runfile/guaranteestore.h"
 #include "pages/lab/presentation/answerrow.h"
+#include "pages/lecture/presenting/presentation.h"
 #include "support/tools.h"
 #include "ui/window/presentingtest.h"
 #include "views/durability/pagetilesview.h"
@@ -166,7 +167,9 @@ private Q_SLOTS:
     {
         openForClass();
         const Experiment own = m_window->view().experiment();
-        presentChapter();
+        find<QAction>("editChapter")->trigger();
+        QTRY_VERIFY(lecture().isOpen());
+        key(Qt::Key_F11);
         jumpTo("power-cut-full");
         key(Qt::Key_Escape);
         QTRY_VERIFY(!m_window->isFullScreen());
@@ -199,6 +202,8 @@ private Q_SLOTS:
             if (step.id() == "journal" || step.id() == "wal") {
                 QCOMPARE(textSlide(), step.title());
                 QTRY_VERIFY(find<PageTilesView>()->isVisible() && find<PageTilesView>()->shown().analysis);
+                while (m_window->presentation().isBeforeAnswer())
+                    key(Qt::Key_PageDown);
                 key(Qt::Key_PageDown);
             }
             if (step.isText())

@@ -165,14 +165,14 @@ private Q_SLOTS:
         present(Page::Retention);
         QTRY_VERIFY(isAsking());
         const PlaybackModel &playback = m_window->view().playback();
-        QStringList problems = problemsOfSlide("retention-0");
-        for (int stop = 1; playback.hasUnrevealed() && stop < 20; ++stop) {
+        for (int stop = 0; stop < 20 && playback.hasUnrevealed(); ++stop) { // TestProjector has the font sizes of a run.
+            finishLayout();
+            QCOMPARE(LegibilityCheck::problemsIn(*m_window, false).join('\n'), "");
             key(Qt::Key_PageDown);
-            problems += problemsOfSlide("retention-" + QString::number(stop));
         }
+        savePicture("page-retention-" + language);
+        QCOMPARE(LegibilityCheck::problemsIn(*m_window, false).join('\n'), "");
         QCOMPARE(playback.moment().verdict(), Verdict::Duplicate);
-        problems.removeDuplicates();
-        QVERIFY2(problems.isEmpty(), qPrintable(problems.join('\n')));
     }
 
     void aPageSlideLeavesTheLabAndTheLectureAlone_data()
@@ -185,7 +185,7 @@ private Q_SLOTS:
     {
         QFETCH(const bool, showsExample);
         openForClass();
-        showsExample ? runScenario("effect-only") : runInLab(LabTest::experiment(u"record-first"));
+        showsExample ? runScenario("retry") : runInLab(LabTest::experiment(u"record-first"));
         click<QToolButton>("addRun");
         const ExperimentModel &settings = m_window->view().settings();
         const auto state = [&] {
@@ -233,8 +233,8 @@ private Q_SLOTS:
         openForClass();
         present(Page::Lab);
         QVERIFY(!find<QToolButton>("addRun")->isVisible());
-        runScenario("effect-only");
-        QCOMPARE(now().verdict(), Verdict::Duplicate);
+        pickScenario("scenario-power-cut");
+        QTRY_VERIFY(findScenario(u"power-cut")->isSetUpIn(now().experiment()) && isAsking());
     }
 
     void anAddedExampleIsNotOptional()

@@ -267,7 +267,7 @@ private Q_SLOTS:
             if (const auto *tiles = qobject_cast<const PageTilesView *>(picture))
                 QTRY_VERIFY(tiles->shown().analysis);
             QVERIFY(picture->isVisible() && label("slideTitle") == findScenario(QString(id))->title());
-            QTRY_VERIFY2(picture->fontInfo().pixelSize() >= 19, id);
+            QTRY_VERIFY2(picture->fontInfo().pixelSize() >= 20, id);
         }
     }
 

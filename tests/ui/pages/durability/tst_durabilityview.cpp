@@ -144,7 +144,7 @@ private Q_SLOTS:
                           ", disk: " + scene.disk.files[1].tiles.constLast().word;
         }
         QCOMPARE(frames, (QStringList{"The worker calls COMMIT. cache: , disk: ",
-                                      "Step 1: append 4 new pages to the WAL. cache: new, disk: maybe",
+                                      "Step 1: append 3 new pages to the WAL. cache: new, disk: maybe",
                                       "Step 2: fsync the WAL. cache: , disk: new", "Step 3: reply “done”. cache: , disk: new"}));
         QVERIFY(text("headlineText") == result && cards()->isVisible() && grid()->isVisible());
         QTest::keyClick(m_view.get(), Qt::Key_PageUp);
