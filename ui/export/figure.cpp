@@ -43,10 +43,11 @@ namespace retrylab {
 namespace {
 
 constexpr double kPixelsPerMm = 96 / 25.4;
-constexpr qreal kSmallestPrintScale = 7.05 / 9; ///< The usual size is 9 pt, and print needs at least 7 pt.
+// The usual size is 9 pt. A page needs at least 8 pt, and a column or a slide 7 pt.
+constexpr qreal kSmallestPageScale = 8.05 / 9, kSmallestColumnScale = 7.05 / 9;
 constexpr qreal kSlideLines = 50; ///< The least width of a slide, in lines of text.
 constexpr qreal kWideningStep = 1.04;
-constexpr qreal kNearlyHalfPage = 1.2; ///< A figure that stays higher than so many half pages keeps its usual spacing.
+constexpr qreal kNearlyHalfPage = 1.4; ///< A figure that stays higher than so many half pages keeps its usual spacing.
 constexpr int kSlideTableRows = 6, kTrafficTableRows = 6;
 constexpr std::array kParts{FigurePart::KillPointResults, FigurePart::Periods, FigurePart::Rail, FigurePart::Inside,
                             FigurePart::Diagram, FigurePart::Timeline, FigurePart::Tables, FigurePart::Matrix,
@@ -277,8 +278,8 @@ bool Figure::shrinkTo(qreal height, qreal narrowest, qreal widest, FigureDensity
     return m_size.height() <= height;
 }
 
-/// Everything is drawn smaller if a part needs more width than there is, so that no word is cut. To save height, text shrinks
-/// only as far as 7 pt.
+/// Text shrinks to save height, but only to its least size. A part that needs more width than that leaves must wrap. If it
+/// cannot, everything is drawn smaller, so that no word is cut.
 void Figure::layOut(const FigureOptions &options, bool showsRun)
 {
     const double width = options.widthMm * kPixelsPerMm;
@@ -286,11 +287,13 @@ void Figure::layOut(const FigureOptions &options, bool showsRun)
     const bool isWholeSlide = options.isSlide && options.slideAspect == FigureOptions().slideAspect;
     m_size.setWidth(width);
     m_margin = m_look.em() * (isWholeSlide ? 1.2 : 0.4);
-    const qreal widest = width / kSmallestPrintScale - 2 * m_margin;
-    qreal inner = options.isSlide ? m_look.em() * kSlideLines : isColumn ? widest : width - 2 * m_margin;
+    const qreal widest = width / (isColumn || options.isSlide ? kSmallestColumnScale : kSmallestPageScale) - 2 * m_margin;
+    qreal inner = options.isSlide ? m_look.em() * kSlideLines : width - 2 * m_margin;
     for (const PlacedBlock &one : m_blocks) {
-        if (isColumn)
-            one.block->setMinTextScale(1);
+        if (isColumn || (!options.isSlide && one.block->wantedWidth() > widest)) {
+            one.block->makeNarrow();
+            inner = std::max(inner, widest);
+        }
         inner = std::max(inner, one.block->wantedWidth());
     }
     if (options.isSlide) {
@@ -323,7 +326,7 @@ void Figure::addSettings(const FigureContent &content)
 {
     QStringList settings;
     if (content.showsComparison()) {
-        settings = comparisonText(content.clock->runIn(0, content.columns).latest(), content.clock->runIn(1, content.columns).latest()).sharedSettings;
+        settings = sharedSettings(content.clock->runIn(0, content.columns).latest(), content.clock->runIn(1, content.columns).latest());
     } else if (showsTrafficPair(content)) {
         settings = commonSettings(content.run->baseline->experiment, content.run->experiment); // Each grid names the others.
     } else {
@@ -463,8 +466,8 @@ void Figure::addTwoRuns(const FigureContent &content, const QList<FigurePart> &p
         };
         std::array<std::unique_ptr<FigureBlock>, 2> tables;
         for (std::size_t side = 0; parts.contains(FigurePart::Tables) && side < tables.size(); ++side)
-            tables[side] = comparedTablesBlock(shown[side].latest());
-        add(std::make_unique<ComparisonBlock>(m_look, clock, content.columns, comparisonText(shown[0].latest(), shown[1].latest()).headings,
+            tables[side] = tablesBlock(shown[side].latest(), {.showsAnnotations = false});
+        add(std::make_unique<ComparisonBlock>(m_look, clock, content.columns, pairTitles(shown[0].latest(), shown[1].latest()),
                                               std::array{detailOf(shown[0]), detailOf(shown[1])}, std::move(tables)));
     }
     for (int number : {0, 1}) {
@@ -486,19 +489,6 @@ std::unique_ptr<FigureBlock> Figure::tablesBlock(const Moment &moment, RunTableO
     std::vector<std::unique_ptr<FigureBlock>> tables;
     for (const ShownTable::Which table : ShownTable::askedAbout(Counted::Jobs, moment))
         tables.push_back(makeRunTableBlock(m_look, table, moment, options));
-    return std::make_unique<RowBlock>(m_look, std::move(tables));
-}
-
-/// It has half the width. Of several requests, the effects show the result, and their records would double the height.
-std::unique_ptr<FigureBlock> Figure::comparedTablesBlock(const Moment &moment) const
-{
-    if (!hasSeveralOperations(moment.experiment()))
-        return tablesBlock(moment, {.showsAnnotations = false});
-    std::vector<std::unique_ptr<FigureBlock>> tables;
-    for (const ShownTable::Which table : ShownTable::askedAbout(Counted::Jobs, moment)) {
-        if (table != ShownTable::Which::Requests)
-            tables.push_back(makeRunTableBlock(m_look, table, moment, {.maxRows = m_maxRunRows, .showsAnnotations = table == ShownTable::Which::Jobs}));
-    }
     return std::make_unique<RowBlock>(m_look, std::move(tables));
 }
 

@@ -1,5 +1,6 @@
 #include "export/slidepicture.h"
 
+#include "export/blocks/diagramblock.h"
 #include "export/blocks/durabilityblocks.h"
 #include "export/blocks/runtableblock.h"
 #include "export/blocks/timelineblock.h"
@@ -36,6 +37,13 @@ SlidePicture SlidePicture::ofQuestion(const SavedRun &run, Scheme scheme, QSizeF
         picture.addSteps(run.recording);
         return picture;
     }
+    if (slide.options.isCovered()) {
+        FigureContent content;
+        content.position = slide.askedAt;
+        content.isCovered = true;
+        picture.addBlock(DiagramBlock::of(picture.m_look, masked(run.recording), content), Qt::TopEdge, 1, kLargestSlideScale);
+        return picture;
+    }
     SavedRun soFar{masked(run.recording)}; // The lanes of later events would hint at the answer.
     soFar.recording.events = soFar.recording.events.mid(0, slide.askedAt);
     slide.options.request = -1;
@@ -51,8 +59,12 @@ SlidePicture SlidePicture::ofAnswer(const SavedRun &run, const SlideAnswer &answ
         return picture;
     }
     const RunAlignment alignment(masked(*run.comparedRun), masked(run.recording));
-    picture.addTraces(std::make_shared<ComparisonBlock>(picture.m_look, alignment, alignment.columnCount(),
-                                                        pairTitles(alignment.run(0).latest(), alignment.run(1).latest())));
+    const Moment &a = alignment.run(0).latest(), &b = alignment.run(1).latest();
+    std::array<QString, 2> results; // Other headings end with them.
+    if (settingDifference(a.experiment(), b.experiment()))
+        results = {headlineOf(a).text, headlineOf(b).text};
+    picture.addTraces(
+        std::make_shared<ComparisonBlock>(picture.m_look, alignment, alignment.columnCount(), pairTitles(a, b), results));
     return picture;
 }
 

@@ -2,6 +2,7 @@
 
 #include "export/lecture/pandoctext.h"
 #include "export/lecture/slideanswer.h"
+#include "support/i18n/language.h"
 
 #include <QCoreApplication>
 
@@ -101,7 +102,7 @@ QString slidesWithColumns(qsizetype index, const SavedRun &run, const Slide &sli
 {
     const QString poll = slide.prediction ? questionOf(*slide.prediction) + choiceLinesOf(*slide.prediction, true) : QString();
     const SlideAnswer answer = slideAnswerOf(run);
-    QString markdown = stepHeading(index, markedTitle(slide.title, slide.options));
+    QString markdown = stepHeading(index, slide.title);
     const QStringList question = picture(NotesFigure::Question), evidence = picture(NotesFigure::Answer);
     markdown += textBesidePicture(paragraphsOf(slide.caption) + poll, question.constFirst()) +
                 continuedSlides(index, slide.title, question);
@@ -117,7 +118,7 @@ QString wideSlides(qsizetype index, const SavedRun &run, const Slide &slide, con
     const auto fitsWith = [](const QString &text, const QString &markdown) {
         return kDeckCaptionBox.holds(withoutMarkup(markdown) + text);
     };
-    const QString title = markedTitle(slide.title, slide.options);
+    const QString &title = slide.title;
     const QString poll = slide.prediction ? questionOf(*slide.prediction) + choiceLinesOf(*slide.prediction, false) : QString();
     QString markdown = fitsWith(slide.caption, poll) ? stepHeading(index, title) + paragraphsOf(slide.caption)
                        : slide.caption.isEmpty()
@@ -144,10 +145,10 @@ QString commitSlides(qsizetype index, const QString &title, const QString &text,
 
 QString slidesOf(const QList<SavedRun> &runs, const NotesFigureSource &figureFile, bool isWide)
 {
-    QString markdown = titleBlock(runs);
+    QString markdown = hasTitleSlide(runs) ? titleBlock(runs) : u"---\nlang: %1\n---\n\n"_s.arg(Language::current());
     for (qsizetype i = hasTitleSlide(runs) ? 1 : 0; i < runs.size(); ++i) {
         const Slide slide = slideOf(runs[i]);
-        const QString title = markedTitle(slide.title, slide.options);
+        const QString &title = slide.title;
         const StepPicture picture = [&](NotesFigure which) { // The title becomes PowerPoint's alternative text.
             QStringList pages;
             for (const QString &file : figureFile(i, which))

@@ -88,6 +88,18 @@ QString retrySetting(RetryAs retryAs)
     return SettingsText::tr("unchanged");
 }
 
+QString payloadComparisonSetting(const Design &design)
+{
+    if (design.anyPayload)
+        return SettingsText::tr("not compared");
+    return design.payloadAsJson ? SettingsText::tr("compared as JSON") : SettingsText::tr("compared as text");
+}
+
+bool usesSeed(const Experiment &e)
+{
+    return e.policy.jitter > 0 || e.fault.place.isAnywhere() || (e.fault.isSet() && e.target().kind == FaultTarget::Kind::Share);
+}
+
 bool cutsPowerLater(const Experiment &e)
 {
     return e.isTraffic() && e.cutAfterRequests > 0;
@@ -182,6 +194,24 @@ QStringList decidingSettings(const Experiment &experiment)
     return lines;
 }
 
+QStringList detailedSettings(const Experiment &experiment)
+{
+    const Experiment &e = experiment;
+    const Design &retry = e.designOfTry(2);
+    const bool isRace = e.sharedRequest && e.clients > 1 && e.workers > 1;
+    return settingLines({{SettingsText::tr("Lease"), durationText(retry.leaseSeconds * 1000LL), retry.leaseSeconds > 0},
+                         {SettingsText::tr("Maximum request age"), durationText(retry.maxAgeSeconds * 1000),
+                          retry.steps.contains(Step::CheckAge)},
+                         {SettingsText::tr("Payloads"), payloadComparisonSetting(retry),
+                          retry.anyPayload || e.policy.retryAs == RetryAs::OtherOrder},
+                         {u"rid"_s, inOneLine(e.request.rid), e.policy.retryAs == RetryAs::UpperCase && !e.sendsOrders()},
+                         {SettingsText::tr("Relays"), QString::number(e.relays), e.design.hasOutbox() && e.relays > 1},
+                         {SettingsText::tr("Service call that fails"), QString::number(e.fatefulCall + 1),
+                          hasFailingService(e) && e.fatefulCall > 0},
+                         {SettingsText::tr("Seed"), QString::number(e.policy.seed), usesSeed(e)},
+                         {SettingsText::tr("Default interleaving"), SettingsText::tr("one step each, in turn"), isRace}});
+}
+
 QStringList runSettings(const Recording &run)
 {
     QStringList lines = settingLines(settingsWithControls(run.experiment, losesPower(run)) + otherSettings(run.experiment));
@@ -215,7 +245,10 @@ QStringList sharedSettings(const Moment &first, const Moment &second)
     const QList<NamedSetting> others = settingsOf(second);
     for (qsizetype i = 0; i < settings.size(); ++i)
         settings[i].matters = settings[i].value == others[i].value && (settings[i].matters || others[i].matters);
-    return settingLines(settings);
+    const Experiment &a = first.experiment(), &b = second.experiment();
+    QStringList lines = (settingDifference(a, b) ? commonSettings(a, b) : QStringList()) + settingLines(settings);
+    lines.removeDuplicates();
+    return lines;
 }
 
 QString settingsLine(QStringList settings)
@@ -250,8 +283,29 @@ QStringList differingSettings(const Experiment &own, const Experiment &other)
     return lines;
 }
 
+std::optional<std::array<QString, 2>> settingDifference(const Experiment &first, const Experiment &second)
+{
+    const auto ownSettings = [](const Experiment &own, Experiment other) {
+        other.emptyFirst = own.emptyFirst; // A run on a temporary file has nothing to empty.
+        return differingSettings(own, other).join(u" · ");
+    };
+    const bool hasSameCrash = first.design == second.design && first.fault.kind == second.fault.kind &&
+                              first.fault.place == second.fault.place;
+    const std::array difference{ownSettings(first, second), ownSettings(second, first)};
+    return hasSameCrash && !difference[0].isEmpty() ? std::optional(difference) : std::nullopt;
+}
+
+QStringList commonSettings(const Experiment &first, const Experiment &second)
+{
+    QStringList settings = decidingSettings(first);
+    settings.removeIf([others = decidingSettings(second)](const QString &setting) { return !others.contains(setting); });
+    return settings;
+}
+
 std::array<QString, 2> pairTitles(const Moment &first, const Moment &second)
 {
+    if (const auto difference = settingDifference(first.experiment(), second.experiment()))
+        return *difference;
     const auto titleOf = [](const Moment &run, Experiment other) {
         const Experiment &own = run.experiment();
         other.design = own.design; // The label names these.

@@ -7,6 +7,7 @@
 #include "export/lecture/slideanswer.h"
 #include "model/history/runfacts.h"
 #include "model/history/timeline.h"
+#include "narration/headlineparts.h"
 #include "narration/keymoments.h"
 #include "narration/powercuttext.h"
 #include "narration/prediction.h"
@@ -45,14 +46,39 @@ bool showsAnswer(const CrashQuestion &question, const Moment &now, const Moment 
                resultText(question, now) == resultText(question, end);
     }
     case CrashQuestion::Topic::Outcome: return now.verdict() == Verdict::Duplicate && end.verdict() == Verdict::Duplicate;
+    case CrashQuestion::Topic::Retry: return false;
     case CrashQuestion::Topic::Count: break;
     }
     return answerTo(question, now) >= 2 && (!question.powerCut || now.cut());
 }
 
+/// The position at which a client first waits to retry after a timeout, or 0.
+qsizetype positionOfTimeout(const Recording &run)
+{
+    const auto timeout = std::ranges::find(run.events, EventKind::ClientTimedOut, &Event::kind);
+    const auto backoff = std::ranges::find(timeout, run.events.end(), EventKind::ClientBacksOff, &Event::kind);
+    return backoff == run.events.end() ? 0 : backoff - run.events.begin() + 1;
+}
+
+/// Empty if the reply is only late.
+QString causeOfTimeout(const Recording &run)
+{
+    for (const Event &event : run.events.first(positionOfTimeout(run))) {
+        if (event.kind == EventKind::RequestLost)
+            return HeadlineText::tr("The network lost the request.");
+        if (event.kind == EventKind::Killed)
+            return HeadlineText::tr("The server crashed.");
+        if (event.kind == EventKind::Replied && event.lost)
+            return HeadlineText::tr("The network lost the reply.");
+    }
+    return {};
+}
+
 /// The key moment that the options choose, or the last one before it that does not show the answer.
 qsizetype positionOfQuestion(const Recording &run, const SlideOptions &options, const CrashQuestion &question)
 {
+    if (options.isCovered())
+        return positionOfTimeout(run);
     const auto crash = std::ranges::find(run.events, EventKind::Killed, &Event::kind);
     if (options.askedAt == SlideOptions::AskedAt::Start || crash == run.events.end())
         return 1;
@@ -76,6 +102,21 @@ void useUsualPanels(SlideOptions &options, const Recording &run)
 QString nameWithDurability(const Recording &run)
 {
     return nameOf(run) + durabilitySuffix(run);
+}
+
+std::array<QString, 2> namesOfComparedRuns(const SavedRun &comparison)
+{
+    const Recording &first = *comparison.comparedRun, &second = comparison.recording;
+    return settingDifference(first.experiment, second.experiment)
+        .value_or(std::array{nameWithDurability(first), nameWithDurability(second)});
+}
+
+/// The name of one run would stand above the result of the other.
+QString titleOfComparison(const SavedRun &comparison)
+{
+    const Experiment &first = comparison.comparedRun->experiment, &second = comparison.recording.experiment;
+    const QStringList changes = changedSettings(first, second);
+    return changes.size() == 1 && settingDifference(first, second) ? changes[0] : SlideText::tr("Two runs side by side");
 }
 
 } // namespace
@@ -108,8 +149,14 @@ bool canAsk(Question question, const Experiment &experiment)
     case Question::Charges: return !experiment.isTraffic() && experiment.design.charges();
     case Question::RowsAfterCrash: return experiment.plannedRequests() == 1 && !experiment.isTraffic() && experiment.fault.place;
     case Question::LastReply: return experiment.clients == 1 && !experiment.isTraffic() && !experiment.design.isQueue();
+    case Question::Retry: return experiment.plannedRequests() == 1 && !experiment.isTraffic() && !experiment.design.isQueue();
     }
     return false;
+}
+
+bool canAsk(Question question, const Recording &run)
+{
+    return canAsk(question, run.experiment) && (question != Question::Retry || positionOfTimeout(run) > 0);
 }
 
 std::optional<CrashQuestion> questionAbout(const Experiment &experiment, Question question)
@@ -118,6 +165,8 @@ std::optional<CrashQuestion> questionAbout(const Experiment &experiment, Questio
         return std::nullopt;
     if (!canAsk(question, experiment))
         question = usualQuestion(experiment);
+    if (question == Question::Retry) // It must not hint at a power cut.
+        return CrashQuestion{.request = experiment.requestOf(0), .isBeforeRun = true, .topic = CrashQuestion::Topic::Retry};
     using Topic = CrashQuestion::Topic;
     const Topic topic = question == Question::RowsAfterCrash ? Topic::RowsAfterCrash
                         : question == Question::LastReply    ? Topic::LastReply
@@ -149,11 +198,11 @@ bool canRunLive(const Recording &run)
 
 SlideOptions slideOptions(const SavedRun &run)
 {
-    if (run.options)
-        return *run.options;
-    const Scenario *scenario = scenarioOf(run);
-    SlideOptions options = scenario ? scenario->options() : SlideOptions();
-    if (!scenario && !run.isText()) {
+    const Scenario *scenario = run.options ? nullptr : scenarioOf(run);
+    SlideOptions options = scenario ? scenario->options() : run.options.value_or(SlideOptions());
+    if (options.isCovered() && (run.comparedRun || !canAsk(Question::Retry, run.recording)))
+        options.question = usualQuestion(run.recording.experiment);
+    if (!run.options && !scenario && !run.isText()) {
         const Experiment &experiment = run.recording.experiment;
         // Nobody can predict which outcome of a power cut the teacher chose.
         options.question = experiment.clients > 0 && experiment.cutOutcome == 0 ? usualQuestion(experiment) : Question::None;
@@ -178,9 +227,9 @@ QString slideTitle(const SavedRun &run)
         return SlideText::tr("A commit in %1 mode at %2").arg(journalWord(cut->journal), synchronousWord(cut->synchronous));
     if (run.isText())
         return SlideText::tr("Untitled slide");
-    if (run.comparedRun) // The name of one run would stand above the result of the other.
-        return SlideText::tr("Two runs side by side");
-    return nameWithDurability(run.recording);
+    if (run.comparedRun)
+        return titleOfComparison(run);
+    return slideOptions(run).isCovered() ? HeadlineText::tr("What does the client know?") : nameWithDurability(run.recording);
 }
 
 Slide slideOf(const SavedRun &run)
@@ -196,6 +245,10 @@ Slide slideOf(const SavedRun &run)
     slide.interventions = interventionsIn(run.recording);
     slide.captionHasSettings = scenario && scenario->isInChapter() && slide.caption == scenario->caption() &&
                                slide.interventions.isEmpty() && !run.comparedRun;
+    if (slide.options.isCovered()) {
+        slide.captionHasSettings = true; // A list would give the fault away.
+        slide.uncoveredTitle = causeOfTimeout(run.recording);
+    }
     const Moment end = endOf(run.recording);
     slide.answerTitle = run.answerTitle.simplified();
     if (scenario && scenario->holdsFor(end)) {
@@ -208,9 +261,11 @@ Slide slideOf(const SavedRun &run)
         slide.conditions = cutConditionsSentence(end);
     if (auto question = end.hasEnded() ? questionAbout(run.recording.experiment, slide.options.question) : std::nullopt) {
         question->wording = run.question.simplified();
-        // Only the first outcome of a power cut is the worst.
-        question->powerCut = question->powerCut || (end.hasLostPower() && run.recording.experiment.cutOutcome == 0);
-        question->mayCorrupt = question->mayCorrupt || end.hasLostPower() || end.verdict() == Verdict::Corrupt;
+        if (question->hasAnswer()) {
+            // Only the first outcome of a power cut is the worst.
+            question->powerCut = question->powerCut || (end.hasLostPower() && run.recording.experiment.cutOutcome == 0);
+            question->mayCorrupt = question->mayCorrupt || end.hasLostPower() || end.verdict() == Verdict::Corrupt;
+        }
         slide.prediction = question;
         slide.askedAt = positionOfQuestion(run.recording, slide.options, *question);
     }
@@ -234,7 +289,7 @@ Slide printedSlideOf(const SavedRun &run)
 
 QStringList slideSettings(const Experiment &experiment)
 {
-    QStringList lines = decidingSettings(experiment);
+    QStringList lines = decidingSettings(experiment) + detailedSettings(experiment);
     if (experiment.fault.isSet() && experiment.policy.tries > 1)
         lines << (experiment.design.isQueue() ? SlideText::tr("Redelivery: only if there is no ack")
                                               : SlideText::tr("Automatic retry: only if no result arrives"));
@@ -254,13 +309,13 @@ SavedRun firstRunOf(const SavedRun &comparison)
     const Recording &run = *comparison.comparedRun;
     SlideOptions options;
     useUsualPanels(options, run);
-    return {.recording = run, .name = SlideText::tr("Run A: %1").arg(nameWithDurability(run)), .options = options};
+    return {.recording = run, .name = SlideText::tr("Run A: %1").arg(namesOfComparedRuns(comparison)[0]), .options = options};
 }
 
 QString secondRunTitle(const SavedRun &comparison)
 {
     const bool hasTitle = !comparison.name.trimmed().isEmpty() || scenarioOf(comparison);
-    return SlideText::tr("Run B: %1").arg(hasTitle ? slideTitle(comparison) : nameWithDurability(comparison.recording));
+    return SlideText::tr("Run B: %1").arg(hasTitle ? slideTitle(comparison) : namesOfComparedRuns(comparison)[1]);
 }
 
 QString markedTitle(const QString &title, const SlideOptions &options)
@@ -288,7 +343,7 @@ SavedRun withRunOf(SavedRun slide, const SavedRun &run)
     if (panelsOf(std::as_const(options)) == panelsOf(usual) || fresh.request >= 0)
         panelsOf(options) = panelsOf(fresh);
     const bool hasOwnQuestion = options.question != usual.question || !slide.question.isEmpty();
-    if (!hasOwnQuestion || !canAsk(options.question, run.recording.experiment)) {
+    if (!hasOwnQuestion || !canAsk(options.question, run.recording)) {
         options.question = fresh.question;
         slide.question.clear();
     }
@@ -304,7 +359,7 @@ SavedRun withRunOf(SavedRun slide, const SavedRun &run)
 
 bool hasTitleSlide(const QList<SavedRun> &runs)
 {
-    return !runs.isEmpty() && runs.constFirst().isText() && !runs.constFirst().commitCut;
+    return !runs.isEmpty() && runs.constFirst().isText() && !runs.constFirst().commitCut && !runs.constFirst().guarantees;
 }
 
 QString lectureTitle(const QList<SavedRun> &runs)

@@ -12,7 +12,9 @@ namespace retrylab {
 ///   page     the labels of the controls
 ///   every    {text, tone}: the summary, if the runs are one design killed at each of its kill points
 ///   runs     for each run:
-///     name, title, caption               a text slide has only these
+///     name, title, caption               a text slide has only these, and perhaps one of the next two
+///     guarantees        {rows, legend}
+///     frames            of a commit; see pagecommit.h
 ///     answerTitle, conclusion, settings, steps, relay
 ///     panels            whether the timeline and the tables are shown
 ///     retryTitle, retrySteps             if another design handles the retries
@@ -27,7 +29,7 @@ namespace retrylab {
 ///     evidence:
 ///       result            {headline: [text, detail, tone], why: [title, paragraphs…]} at the end
 ///       traces            {all, selected}: one trace (see pagetrace.h), or one for each request and the request to show first
-///       tracesAtQuestion  the same, built from the events before the question
+///       tracesAtQuestion  the same, built from the events before the question, or coveredTrace()
 ///       storage           [number of events, [title, fsync, note, [name, subtitle, is wiped, [text, state]…]…]] for each change
 ///       grids, requests   with several operations: their cells (see pagetraffic.h), and the name and result of each
 ///       compared          in a comparison: the evidence of run A. Both runs have `headings`: [before the end, at the end]

@@ -2,6 +2,7 @@
 
 #include "export/figure.h"
 #include "export/textprobe.h"
+#include "trace/runtracebuilder.h"
 
 #include <algorithm>
 
@@ -10,7 +11,7 @@ namespace retrylab {
 /// A figure as a reader sees it on paper.
 struct PrintedFigure
 {
-    static constexpr double halfA4Mm = 125;
+    static constexpr double halfA4Mm = 125, leastPoints = 8;
 
     double heightMm;
     double smallestPoints = 99;
@@ -25,11 +26,20 @@ struct PrintedFigure
         }
     }
 
-    bool names(const QString &words) const { return text.contains(words.simplified().remove(u' '), Qt::CaseInsensitive); }
-    /// Empty if it fits half a page, is legible and has all these words.
-    QString problem(const QStringList &expected) const
+    /// With an external service or a lease, a figure can need more than half a page.
+    static double roomFor(const Recording &run)
     {
-        if (heightMm > halfA4Mm || smallestPoints < 7)
+        const auto isService = [](const TraceLane &lane) { return lane.kind == TraceLane::Kind::Service; };
+        const bool isLarge = std::ranges::any_of(buildTrace(run).lanes, isService) ||
+                             run.experiment.design.id == u"in-progress-lease";
+        return isLarge ? FigureOptions::pageHeightMm : halfA4Mm;
+    }
+
+    bool names(const QString &words) const { return text.contains(words.simplified().remove(u' '), Qt::CaseInsensitive); }
+    /// Empty if it is low enough, is legible and has all these words.
+    QString problem(const QStringList &expected, double maxHeightMm = halfA4Mm) const
+    {
+        if (heightMm > maxHeightMm || smallestPoints < leastPoints)
             return QString("%1 mm high, with text of %2 pt").arg(heightMm, 0, 'f', 0).arg(smallestPoints, 0, 'f', 1);
         const auto missing = std::ranges::find_if_not(expected, [this](const QString &words) { return names(words); });
         return missing == expected.end() ? QString() : "does not name " + *missing;

@@ -29,6 +29,8 @@ class TestHalfPage : public QObject
 
     void check(const QString &name, const FigureContent &content, const QList<Recording> &runs)
     {
+        const bool isOneKill = !content.clock && !runs.constFirst().experiment.fault.cutsPower();
+        const double maxHeightMm = isOneKill ? PrintedFigure::halfA4Mm : PrintedFigure::roomFor(runs.constFirst());
         for (const QString &language : Language::all()) {
             Language::use(language);
             QStringList expected;
@@ -47,9 +49,9 @@ class TestHalfPage : public QObject
             const QString label = QString("%1, %2").arg(name, language);
             if (const QString folder = qEnvironmentVariable("RETRYLAB_PICTURES"); !folder.isEmpty())
                 figureImage(figure, 2).save(folder + '/' + label + ".png");
-            if (const QString problem = PrintedFigure(figure).problem(expected); !problem.isEmpty())
+            if (const QString problem = PrintedFigure(figure).problem(expected, maxHeightMm); !problem.isEmpty())
                 m_problems << label + ": " + problem;
-            if (content.clock && !PairWords(figure).isSideBySide())
+            if (content.clock && maxHeightMm == PrintedFigure::halfA4Mm && !PairWords(figure).isSideBySide())
                 m_problems << label + ": not side by side";
         }
         Language::use("en");
@@ -91,9 +93,9 @@ private Q_SLOTS:
     SLOW void theCommandDrawsAChosenKillPointOnHalfAPage()
     {
         const QString path = m_lab->folder() + "/outbox.png";
-        for (const QStringList &fault : {QStringList(), QStringList{"--power-cut"}}) {
-            const QStringList command{"figure", "check", "outbox", "--kill", "before-reply", "--scale", "1", "-o", path};
-            QCOMPARE(retrylabRun(command + fault).err, "");
+        for (const QStringList &run : {QStringList{"outbox"}, QStringList{"one-commit", "--power-cut"}}) {
+            const QStringList command{"figure", "check", "--kill", "before-reply", "--scale", "1", "-o", path};
+            QCOMPARE(retrylabRun(command + run).err, "");
             const QImage image(path);
             QVERIFY(!image.isNull() && image.height() * 25.4 / 96 <= PrintedFigure::halfA4Mm);
             QVERIFY(QFile::remove(path));

@@ -21,6 +21,7 @@ constexpr int kFastRefreshMs = 100, kFastBatch = 40; ///< For runs that deliver 
 // In lines of text.
 constexpr qreal kLargeDiagramHeight = 14.7, kSimpleDiagramHeight = 11.5, kUsualDiagramWidth = 36,
                 kLeastHeightForLargeDiagram = 11, kLeastHeightForDiagram = 9, kLeastPresentedWidth = 26;
+constexpr int kLeastSlideWidth = 40; ///< In font sizes.
 constexpr qreal kMostDiagramShare = 0.56, kMostPresentedShare = 0.5; ///< Of the view's height, if something stands below it.
 } // namespace
 
@@ -337,6 +338,11 @@ bool TimelineView::showsDiagram() const
         return false;
     if (showsOnlyDiagram() || m_picture.isBeforeFirstRun())
         return true;
+    return hasRoomForDiagram();
+}
+
+bool TimelineView::hasRoomForDiagram() const
+{
     const qreal em = fontMetrics().height();
     const bool isOfOtherProgram = m_model.experiment().clients == 0;
     const bool isIllegible = m_picture.hidesLaterRows && width() < kLeastPresentedWidth * em; // As beside the storage layers.
@@ -345,8 +351,9 @@ bool TimelineView::showsDiagram() const
 
 void TimelineView::refreshDiagram() const
 {
-    m_diagram->setVisible(showsDiagram());
-    if (m_diagram->isHidden())
+    const bool isOnlyForKeys = !m_showsControls && isFolded(); // An audience cannot read the folded line, but F7 uses it.
+    m_diagram->setVisible(showsDiagram() && !isOnlyForKeys);
+    if (!showsDiagram())
         return;
     const SystemDiagram diagram = m_picture.diagram();
     const bool hasRun = !m_picture.isBeforeFirstRun();
@@ -356,16 +363,20 @@ void TimelineView::refreshDiagram() const
                            .isFolded = isFolded(),
                            .canFold = hasRun && !m_isCovered,
                            .showsControls = m_showsControls,
-                           .isPresented = m_picture.hidesLaterRows},
+                           .isPresented = m_picture.hidesLaterRows,
+                           .fillsSlide = showsOnlyDiagram() && width() >= kLeastSlideWidth * fontInfo().pixelSize()},
                           m_isAnimated);
     m_diagram->setWantedHeight(m_diagram->isFolded() ? m_diagram->foldedHeight() : largeHeightOf(diagram));
 }
 
-/// An audience sees nothing below the diagram before the first request.
+/// An audience sees a small run on the diagram, and its trace only at the end.
 bool TimelineView::showsOnlyDiagram() const
 {
-    const bool awaitsRequest = m_hasDiagram && !m_given && m_picture.hidesLaterRows && position() <= 1;
-    return m_isCovered || awaitsRequest;
+    if (m_isCovered)
+        return true;
+    if (!m_hasDiagram || m_given || !m_picture.hidesLaterRows)
+        return false;
+    return position() <= 1 || (hasRoomForDiagram() && !isFolded() && !m_picture.hasOverview());
 }
 
 int TimelineView::largeHeightOf(const SystemDiagram &diagram) const
