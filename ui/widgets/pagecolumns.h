@@ -3,6 +3,7 @@
 #include "widgets/fieldcolumn.h"
 #include "widgets/theme.h"
 
+#include <QBoxLayout>
 #include <QPainter>
 
 namespace retrylab {
@@ -13,6 +14,16 @@ inline QScrollArea *makeWhiteColumn(QWidget *content)
     content->setBackgroundRole(QPalette::Base);
     content->setAutoFillBackground(true);
     return new FieldColumn(content);
+}
+
+/// Adds a field below its title to a row or a column of fields.
+inline void addTitledField(QBoxLayout &fields, QWidget *title, QWidget *field)
+{
+    auto *pair = new QVBoxLayout;
+    pair->setSpacing(3);
+    pair->addWidget(title);
+    pair->addWidget(field);
+    fields.addLayout(pair);
 }
 
 /// The line between two columns.

@@ -2,9 +2,9 @@
 
 #include "support/i18n/duration.h"
 #include "widgets/card.h"
+#include "widgets/pagecolumns.h"
 #include "widgets/segmentedcontrol.h"
 #include "widgets/textwidgets.h"
-#include "widgets/titledfield.h"
 
 #include <QEvent>
 #include <QLineEdit>

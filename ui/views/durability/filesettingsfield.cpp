@@ -1,9 +1,9 @@
 #include "views/durability/filesettingsfield.h"
 
 #include "widgets/card.h"
+#include "widgets/pagecolumns.h"
 #include "widgets/segmentedcontrol.h"
 #include "widgets/textwidgets.h"
-#include "widgets/titledfield.h"
 
 #include <QEvent>
 
