@@ -84,7 +84,6 @@ if(RETRYLAB_SANITIZED_SUITES_ONLY)
     retrylab_read_list(only sanitized.txt)
     list(TRANSFORM only REPLACE "^tst_([a-z0-9]+).*" "\\1")
 endif()
-set(only webpage fairquestions slides scenarios exports traffic translations structure) # LOCAL
 retrylab_tests(retrylab-tests app ONLY ${only} LIBRARIES retrylab-app
     GROUPS "simulation/engine" "simulation|storage|support" "model|narration|export" "advice|course|classroom")
 if(NOT RETRYLAB_LINUX_SOURCES) # The window tests depend on Linux fonts, and the fuzzer and benchmarks on its system calls.
@@ -119,7 +118,6 @@ target_link_libraries(retrylab-consistency PUBLIC retrylab-testsupport retrylab-
 # Its using-directive must not reach other suites.
 set_source_files_properties(ui/pages/lab/consistency/tst_consistency.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 
-set(only lecturepages lecturehall lecturepage presenting projector improvising figures) # LOCAL
 retrylab_tests(retrylab-ui-tests ui ONLY ${only} LIBRARIES retrylab-ui retrylab-consistency GROUPS window pages)
 target_precompile_headers(retrylab-ui-tests PRIVATE ${RETRYLAB_WIDGET_HEADERS} <ui/window/windowtest.h>)
 target_compile_definitions(retrylab-ui-tests PRIVATE QT_STATICPLUGIN) # The ear of tst_screenreader.
