@@ -289,7 +289,7 @@ private Q_SLOTS:
         click<QToolButton>("resumeSuppliedLecture");
         QCOMPARE(place(), QString("%1 of %2").arg(row + 1).arg(shown));
         find<QAction>("skipOptional")->trigger();
-        QCOMPARE(place(), placeOf(row + 1));
+        QCOMPARE(place(), placeOf(all[row].id()));
     }
 };
 
