@@ -13953,7 +13953,7 @@
         <translation>투표할 때까지 서버는 가려져 있습니다.</translation>
     </message>
     <message>
-        <source>Ask again</source>
+        <source>Answer again</source>
         <translation>다시 풀기</translation>
     </message>
 </context>

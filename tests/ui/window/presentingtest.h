@@ -24,7 +24,10 @@ protected:
         const QList<Scenario> steps = chapterScenarios();
         return int(std::ranges::find(steps, id, &Scenario::id) - steps.begin());
     }
-    static QString placeOf(const QString &id) { return QStringLiteral("%1 of %2").arg(rowOf(id) + 1).arg(chapterScenarios().size()); }
+    static QString placeOf(const QString &id)
+    {
+        return QStringLiteral("%1 of %2").arg(rowOf(id) + 1).arg(chapterScenarios().size());
+    }
     QString place() const { return find<QToolButton>("lecturePlace")->text(); }
     bool isAsking() const { return m_window->view().findChild<HeadlineBar *>()->isAsking(); }
     QString headline() const { return m_window->view().findChild<QLabel *>("headlineText")->text(); }

@@ -184,18 +184,9 @@ private Q_SLOTS:
     /// The expected options are reasoned from each step's caption.
     SLOW void everyQuestionOfTheChapterIsAnswered()
     {
-        const QStringList expected{"1", "REPLAY",    "PAYLOAD_CONFLICT",
-                                   "(0, 0)",    "(1, 1)",
-                                   "(1, 0)",
-                                   "1",         "duplicate",
-                                   "once",      "1",
-                                   "0",         "1",
-                                   "0",         "1",
-                                   "2 or more", "2 or more",
-                                   "2 or more", "1",
-                                   "1",         "2 or more",
-                                   "2 or more", "1",
-                                   "0",         "1"};
+        const QStringList expected{
+            "1", "REPLAY", "PAYLOAD_CONFLICT", "(0, 0)",    "(1, 1)",    "(1, 0)", "1", "duplicate", "once",      "1", "0", "1",
+            "0", "1",      "2 or more",        "2 or more", "2 or more", "1",      "1", "2 or more", "2 or more", "1", "0", "1"};
         start("lost-reply");
         QStringList marked;
         for (const Scenario &step : chapterScenarios()) {

@@ -90,7 +90,8 @@ void LabView::showHeadline()
         if (m_report.question && (m_report.question->isBeforeRun || m_predictions.blocksRun()))
             return bar.ask(*m_report.question, !m_predictions.blocksRun(), {});
         const QString note = m_tracker.differFromShownRun() ? tr("The settings have changed since this run started.") : QString();
-        return bar.showHeadline({.text = m_playback.driver() ? QString() : HeadlineText::tr("What does the client know?"), .detail = note}, {});
+        return bar.showHeadline(
+            {.text = m_playback.driver() ? QString() : HeadlineText::tr("What does the client know?"), .detail = note}, {});
     }
     const QString aside = asideText(m_report, m_playback.timeline().latest());
     const std::optional<Suggestion> &suggestion = m_report.suggestion;

@@ -21,7 +21,7 @@ constexpr int kFastRefreshMs = 100, kFastBatch = 40; ///< For runs that deliver 
 // In lines of text.
 constexpr qreal kLargeDiagramHeight = 14.7, kSimpleDiagramHeight = 11.5, kUsualDiagramWidth = 36,
                 kLeastHeightForLargeDiagram = 11, kLeastHeightForDiagram = 9, kLeastPresentedWidth = 26;
-constexpr int kLeastSlideWidth = 40; ///< In font sizes.
+constexpr int kLeastSlideWidth = 40;                                 ///< In font sizes.
 constexpr qreal kMostDiagramShare = 0.56, kMostPresentedShare = 0.5; ///< Of the view's height, if something stands below it.
 } // namespace
 

@@ -173,12 +173,21 @@ private Q_SLOTS:
     {
         QTest::addColumn<QString>("kind");
         QTest::addColumn<QString>("moment");
-        const QStringList kinds{
-            "live after-commit", "live exercise-1",        "live race",  "live power-cut",   "live traffic-fixed",
-            "replayed",          "replayed traffic-fixed", "comparison", "selected request", "text",
-            "live covered-lost-reply", "replayed covered-kill"};
-        QStringList sampled{"live after-commit, start", "live after-commit, middle", "live traffic-fixed, middle",
-                            "live power-cut, back from the next slide", "live exercise-1, end", "live covered-lost-reply, start"};
+        const QStringList kinds{"live after-commit",
+                                "live exercise-1",
+                                "live race",
+                                "live power-cut",
+                                "live traffic-fixed",
+                                "replayed",
+                                "replayed traffic-fixed",
+                                "comparison",
+                                "selected request",
+                                "text",
+                                "live covered-lost-reply",
+                                "replayed covered-kill"};
+        QStringList sampled{"live after-commit, start",   "live after-commit, middle",
+                            "live traffic-fixed, middle", "live power-cut, back from the next slide",
+                            "live exercise-1, end",       "live covered-lost-reply, start"};
         for (const QString &kind : kinds)
             sampled << kind + ", rewound";
         Sample sample = Sample::of(sampled);
