@@ -26,7 +26,10 @@ class TestLatex : public QObject
 
     static Sheet sheetOf(const QList<QVariantList> &rows)
     {
-        return {.columns = QList<Sheet::Column>(rows.constFirst().size(), {{}, "title"}), .rows = rows};
+        Sheet sheet;
+        sheet.columns = QList<Sheet::Column>(rows.constFirst().size(), {{}, "title"});
+        sheet.rows = rows;
+        return sheet;
     }
 
     /// Empty if TeX has no complaint. Set RETRYLAB_PICTURES to a folder to see the pages.
