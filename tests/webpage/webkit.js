@@ -86,10 +86,6 @@ class Browser {
         return this.send('/actions', {actions: [{type: 'key', id: 'keyboard', actions}]});
     }
 
-    async picture() {
-        return Buffer.from(await this.send('/screenshot', undefined, 'GET'), 'base64');
-    }
-
     async close() {
         await this.send('', undefined, 'DELETE');
         this.process.kill();

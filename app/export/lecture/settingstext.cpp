@@ -199,17 +199,20 @@ QStringList detailedSettings(const Experiment &experiment)
     const Experiment &e = experiment;
     const Design &retry = e.designOfTry(2);
     const bool isRace = e.sharedRequest && e.clients > 1 && e.workers > 1;
-    return settingLines({{SettingsText::tr("Lease"), durationText(retry.leaseSeconds * 1000LL), retry.leaseSeconds > 0},
-                         {SettingsText::tr("Maximum request age"), durationText(retry.maxAgeSeconds * 1000),
-                          retry.steps.contains(Step::CheckAge)},
-                         {SettingsText::tr("Payloads"), payloadComparisonSetting(retry),
-                          retry.anyPayload || e.policy.retryAs == RetryAs::OtherOrder},
-                         {u"rid"_s, inOneLine(e.request.rid), e.policy.retryAs == RetryAs::UpperCase && !e.sendsOrders()},
-                         {SettingsText::tr("Relays"), QString::number(e.relays), e.design.hasOutbox() && e.relays > 1},
-                         {SettingsText::tr("Service call that fails"), QString::number(e.fatefulCall + 1),
-                          hasFailingService(e) && e.fatefulCall > 0},
-                         {SettingsText::tr("Seed"), QString::number(e.policy.seed), usesSeed(e)},
-                         {SettingsText::tr("Default interleaving"), SettingsText::tr("one step each, in turn"), isRace}});
+    const bool canAttemptsOverlap = e.firstTryDelayMs > 0 || e.messages;
+    return settingLines(
+        {{SettingsText::tr("Lease"), durationText(retry.leaseSeconds * 1000LL), retry.leaseSeconds > 0},
+         {SettingsText::tr("Maximum request age"), durationText(retry.maxAgeSeconds * 1000),
+          retry.steps.contains(Step::CheckAge)},
+         {SettingsText::tr("Payloads"), payloadComparisonSetting(retry),
+          retry.anyPayload || e.policy.retryAs == RetryAs::OtherOrder},
+         {u"rid"_s, inOneLine(e.request.rid), e.policy.retryAs == RetryAs::UpperCase && !e.sendsOrders()},
+         {SettingsText::tr("Concurrent workers"), QString::number(e.workers), canAttemptsOverlap && e.workers >= e.clients},
+         {SettingsText::tr("Relays"), QString::number(e.relays), e.design.hasOutbox() && e.relays > 1},
+         {SettingsText::tr("Service call that fails"), QString::number(e.fatefulCall + 1),
+          hasFailingService(e) && e.fatefulCall > 0},
+         {SettingsText::tr("Seed"), QString::number(e.policy.seed), usesSeed(e)},
+         {SettingsText::tr("Default interleaving"), SettingsText::tr("one step each, in turn"), isRace}});
 }
 
 QStringList runSettings(const Recording &run)

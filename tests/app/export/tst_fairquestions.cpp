@@ -135,7 +135,7 @@ private Q_SLOTS:
     void everySettingThatDecidesIsStated_data()
     {
         QTest::addColumn<Experiment>("base");
-        Sample sample = Sample::of({"capitals", "in-progress-lease", "random kills"});
+        Sample sample = Sample::of({"capitals", "in-progress-lease", "late"});
         for (const Scenario &scenario : scenarios())
             sample.newRow(scenario.id()) << scenario.experiment();
         for (const auto &[name, experiment] : combinations())
