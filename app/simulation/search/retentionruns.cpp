@@ -18,7 +18,7 @@ std::shared_ptr<RunExecutor> runRetries(const RetentionSettings &settings, const
             }
             result->outcomes.insert(seconds, outcomeOf(run.end));
             if (seconds == result->settings.retrySeconds)
-                result->run = {run.recording.experiment, QStringLiteral("retention.sqlite"), run.recording.events};
+                result->run = {run.recording.experiment, QStringLiteral("test.sqlite"), run.recording.events};
             if (runs->isIdle())
                 done(*result);
         };

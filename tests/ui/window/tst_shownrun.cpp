@@ -167,7 +167,7 @@ private Q_SLOTS:
         m_window->showPage(MainWindow::Page::Retention);
         QTRY_VERIFY(find<QSlider>("retentionRewind")->maximum() > 0); // The page runs an example.
         const PageView &page = *find<Pages>()->current();
-        verifyActions("retentionRewind", {runOfDiagramIn(page, "retention.sqlite")});
+        verifyActions("retentionRewind", {runOfDiagramIn(page, "test.sqlite")});
     }
 
     void lesson()

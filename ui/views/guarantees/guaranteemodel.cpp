@@ -72,7 +72,7 @@ QVariant GuaranteeModel::headerData(int section, Qt::Orientation orientation, in
     if (!m_isCompact || role != Qt::DisplayRole)
         return QString(faultClassTitle(fault) + u'\n' + faultClassSubtitle(fault, m_table.settings));
     if (fault == FaultClass::PowerCut) // Its results hold only at this level.
-        return u"%1\n(%2)"_s.arg(faultClassTitle(fault), synchronousWord(m_table.settings.synchronous));
+        return u"%1 (%2)"_s.arg(faultClassTitle(fault), synchronousWord(m_table.settings.synchronous));
     return faultClassTitle(fault);
 }
 

@@ -160,6 +160,23 @@ private:
     mutable int m_room = QWIDGETSIZE_MAX; ///< Unlimited while a section is measured.
 };
 
+/// Equal widths, except for the columns whose headers need more. If the headers cannot all fit, there is no exception.
+QList<int> sharedWidths(QList<int> headers, int room)
+{
+    const auto totalAt = [&headers](int least) {
+        return std::accumulate(headers.begin(), headers.end(), 0,
+                               [least](int sum, int header) { return sum + std::max(header, least); });
+    };
+    int least = room / int(headers.size());
+    if (totalAt(0) > room)
+        return headers.fill(least);
+    while (totalAt(least) > room)
+        --least;
+    for (int &header : headers)
+        header = std::max(header, least);
+    return headers;
+}
+
 } // namespace
 
 GuaranteeView::GuaranteeView(bool isInteractive) : m_isInteractive(isInteractive)
@@ -213,16 +230,13 @@ int GuaranteeView::fitCells()
     m_model.setCompact(m_mayBeCompact && (!m_isInteractive || width() < kLinesForCures * fontMetrics().height()));
     const int titlesPercent = m_model.isCompact() ? 24 : 30;
     const int titles = std::min(naturalWidth(0), room * (m_fillsHeight ? 34 : titlesPercent) / 100);
-    int headers = 0, widestHeader = 0;
-    for (int column = 1; column <= results; ++column) {
-        headers += horizontalHeader()->sectionSizeHint(column);
-        widestHeader = std::max(widestHeader, horizontalHeader()->sectionSizeHint(column));
-    }
-    const int equalWidth = (room - titles) / results, spare = (room - titles - headers) / results;
-    const bool areEqual = equalWidth >= widestHeader || spare < 0; // They differ only if that makes the headers fit.
+    QList<int> headers;
+    for (int column = 1; column <= results; ++column)
+        headers << horizontalHeader()->sectionSizeHint(column);
+    const QList<int> widths = sharedWidths(headers, room - titles);
     setColumnWidth(0, titles);
     for (int column = 1; column <= results; ++column)
-        setColumnWidth(column, areEqual ? equalWidth : horizontalHeader()->sectionSizeHint(column) + spare);
+        setColumnWidth(column, widths[column - 1]);
     QStyleOptionViewItem option;
     option.font = font();
     for (int row = 0; row < m_model.rowCount(); ++row) {
