@@ -31,7 +31,7 @@ double figurePresetWidthMm(FigurePreset preset);
 struct FigureOptions
 {
     QList<FigurePart> parts; ///< If empty, the default parts are drawn.
-    QString title, caption;
+    QString title = {}, caption = {};
     double widthMm = 160;                       ///< The width of an A4 page without margins.
     static constexpr double pageHeightMm = 247; ///< The height of an A4 page without margins.
     static constexpr double halfPageMm = pageHeightMm / 2;

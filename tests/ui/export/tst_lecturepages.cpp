@@ -323,17 +323,17 @@ private Q_SLOTS:
     {
         QStringList answers;
         for (const SavedRun &step : m_chapter) {
-            if (const auto question = slideOf(step).prediction)
+            if (const auto question = slideOf(step).prediction; question && question->hasAnswer())
                 answers << resultText(*question, endOf(step.recording));
         }
-        QCOMPARE(answers.first(5), (QStringList{"REPLAY", "PAYLOAD_CONFLICT", "(0, 0)", "(1, 1)", "(1, 0)"}));
+        QCOMPARE(answers.first(6), (QStringList{"1", "REPLAY", "PAYLOAD_CONFLICT", "(0, 0)", "(1, 1)", "(1, 0)"}));
         QVERIFY(answers.count("1") < answers.size() / 2);
     }
 
     void worksheetsHaveANameLineAndPageNumbers()
     {
         const Document worksheet = lectureWorksheet(m_chapter);
-        QVERIFY(textOf(worksheet, 0).contains("Name:3."));
+        QVERIFY(textOf(worksheet, 0).contains("Name:6."));
         QVERIFY(textOf(worksheet, 1).contains(QString("Page2of%1").arg(worksheet.pages.size())));
         QVERIFY(!textOf(lectureAnswerKey(m_own)).contains("diskstates"));
     }
@@ -366,7 +366,7 @@ private Q_SLOTS:
 
     void aLongCaptionStaysTextAndOnThePage()
     {
-        const SavedRun run{m_chapter[2].recording, "<b>%1</b> " + QString(5000, 'W'), QString("long words ").repeated(500)};
+        const SavedRun run{m_chapter[6].recording, "<b>%1</b> " + QString(5000, 'W'), QString("long words ").repeated(500)};
         for (const Document &document : {lectureSlides({run}, Scheme::Dark), lectureWorksheet({run})})
             QVERIFY(textOf(document).contains("<b>%1</b>"));
         QVERIFY(textOf(lectureWorksheet({run})).contains("Design:effectandrecord"));
