@@ -186,8 +186,8 @@ private Q_SLOTS:
         openForClass();
         presentChapter();
         const auto hasStarted = [this] { return m_window->session().pendingStarts() == 0 && isAsking(); };
-        for (const int row : {5, 4, 5})
-            m_window->presentation().jumpTo(row);
+        for (const QString id : {"after-commit", "before-commit", "after-commit"})
+            m_window->presentation().jumpTo(rowOf(id));
         QTRY_VERIFY(hasStarted());
         QCOMPARE(place(), placeOf("after-commit"));
 
@@ -195,7 +195,7 @@ private Q_SLOTS:
             if (finishesEarlierRun)
                 QVERIFY(pressThroughRun({}) > 0);
             const QSignalSpy starts(&m_window->session(), &LabSession::timelineReset);
-            m_window->presentation().jumpTo(5);
+            m_window->presentation().jumpTo(rowOf("after-commit"));
             m_window->view().settings().edit([](Experiment &e) { e.file.synchronous = Synchronous::Off; });
             m_window->view().turnPage(1);
             QTRY_VERIFY(hasStarted());
@@ -205,7 +205,7 @@ private Q_SLOTS:
         }
 
         for (const bool isStepReady : {false, true}) {
-            m_window->presentation().jumpTo(5);
+            m_window->presentation().jumpTo(rowOf("after-commit"));
             if (isStepReady)
                 QTRY_VERIFY(hasStarted());
             const Synchronous planned = m_window->view().experiment().file.synchronous;

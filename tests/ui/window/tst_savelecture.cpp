@@ -272,7 +272,7 @@ private Q_SLOTS:
         QCoreApplication::sendEvent(find<LectureView>(), &languageChange);
         finishLayout();
         QVERIFY(!find<QPlainTextEdit>("answerTitle")->isVisible()); // The class may still see the window.
-        for (const auto &[action, name, part] : {std::tuple("exportPowerPoint", "a.pptx", "ppt/slides/slide3.xml"),
+        for (const auto &[action, name, part] : {std::tuple("exportPowerPoint", "a.pptx", "ppt/slides/slide2.xml"),
                                                  std::tuple("exportWord", "a.docx", "word/document.xml")}) {
             QFile file(m_folder->filePath(name));
             chooseNext(file.fileName(), false);

@@ -8,6 +8,7 @@
 #include "support/storedfiles.h"
 #include "support/upgrades/settingsupgrade.h"
 #include "ui/window/windowtest.h"
+#include "window/files/labfiles.h"
 #include "window/recovery/unsavedwork.h"
 
 #include <QDir>
@@ -86,7 +87,7 @@ private Q_SLOTS:
         const QJsonObject before = storedExperiment();
         QCOMPARE(before["clients"].toInt(), 4);
         QVariantMap preferences;
-        for (const char *key : {"animations", "asksAtDeath", "layout", "presentationTextSize", "recentFiles", "recentLectures",
+        for (const char *key : {"animations", "asksAtDeath", "layout", "presentationTextSize", "recentFiles",
                                 "scheme", "speed", "textSize"}) {
             if (QSettings().contains(key))
                 preferences[key] = QSettings().value(key);
@@ -96,6 +97,7 @@ private Q_SLOTS:
         QCOMPARE(window.view().experiment().design.id, "effect-first");
         QCOMPARE(window.view().experiment().clients, 4);
         QVERIFY(window.view().experiment().file.journal == Journal::Wal);
+        QCOMPARE(LabFiles::recentLectures(), QSettings().value("recentLectures").toStringList());
         window.show();
         QSettings().clear(); // The window can then save only what it has restored.
         QVERIFY(window.close());
