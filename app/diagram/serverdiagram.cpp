@@ -181,6 +181,21 @@ std::optional<DiagramProcess> replacedWorker(const SystemDiagram &diagram, const
     return deadProcess(source.now, kill->worker, *death);
 }
 
+/// Empty unless the last of them have just been removed.
+QString reasonForNoRecords(const DiagramSource &source)
+{
+    if (source.now.counts().records > 0)
+        return {};
+    for (const Event &event : recentEvents(source)) {
+        const bool removesRows = event.changes && !event.changes->rows.isEmpty();
+        if (removesRows && event.kind == EventKind::RecordsPurged)
+            return TimelineText::tr("(expired)");
+        if (removesRows && event.kind == EventKind::RecordsDeleted)
+            return TimelineText::tr("(deleted)");
+    }
+    return {};
+}
+
 DiagramFile fileOf(const DiagramSource &source)
 {
     const Moment &now = source.now;
@@ -192,6 +207,8 @@ DiagramFile fileOf(const DiagramSource &source)
         return file;
     }
     file.lines << jobCountText(file.counts.jobs) << recordCountText(file.counts.records);
+    if (const QString reason = reasonForNoRecords(source); !reason.isEmpty())
+        file.lines << reason;
     if (now.hasOutbox())
         file.lines << TimelineText::tr("%1 unsent").arg(now.unsent().size());
     for (const Event &event : recentEvents(source)) {

@@ -18,8 +18,11 @@ SystemDiagram SystemDiagram::covered() const
                           .otherClients = otherClients,
                           .isCovered = true,
                           .clientSummary = clientSummary};
-    for (DiagramClient &client : outside.clients)
+    for (DiagramClient &client : outside.clients) {
         client.messages = messagesKnownTo(client);
+        if (client.state == DiagramClient::State::BackingOff) // The class is still to decide on the retry.
+            client.note.clear();
+    }
     return outside;
 }
 

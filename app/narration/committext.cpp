@@ -148,8 +148,7 @@ QString commitStepPurpose(const CommitStep &step)
     using enum CommitAction;
     switch (step.action) {
     case Start: break;
-    case CopyToJournal:
-        return CommitText::tr("A page is a block of the file. At OFF, the journal is marked as valid from the start.");
+    case CopyToJournal: return CommitText::tr("Saves them so that an unfinished commit can be undone.");
     case SyncJournalPages: return CommitText::tr("Puts the pages on the disk before the mark can get there.");
     case MarkJournal: return CommitText::tr("After a restart, SQLite rolls back only if the journal’s header has this mark.");
     case SyncJournal: return CommitText::tr("Puts the journal on the disk before the database changes.");

@@ -2497,10 +2497,6 @@
         <translation>저널 내용 fsync</translation>
     </message>
     <message>
-        <source>A page is a block of the file. At OFF, the journal is marked as valid from the start.</source>
-        <translation>페이지는 파일을 이루는 블록입니다. OFF 수준에서는 저널이 처음부터 유효로 표시됩니다.</translation>
-    </message>
-    <message>
         <source>Puts the pages on the disk before the mark can get there.</source>
         <translation>유효 표시보다 페이지가 먼저 디스크에 기록되게 합니다.</translation>
     </message>
@@ -2587,6 +2583,10 @@
     <message>
         <source>%1: while writing the database</source>
         <translation>%1: 데이터베이스에 쓰는 도중</translation>
+    </message>
+    <message>
+        <source>Saves them so that an unfinished commit can be undone.</source>
+        <translation>끝나지 않은 커밋을 되돌릴 수 있도록 보관합니다.</translation>
     </message>
 </context>
 <context>
@@ -13074,6 +13074,14 @@
     <message>
         <source>Unfold the diagram</source>
         <translation>구성도 펼치기</translation>
+    </message>
+    <message>
+        <source>(expired)</source>
+        <translation>(만료됨)</translation>
+    </message>
+    <message>
+        <source>(deleted)</source>
+        <translation>(삭제됨)</translation>
     </message>
 </context>
 <context>

@@ -128,7 +128,7 @@ QString packageComment(const QString &table)
 
 } // namespace
 
-QString latexTable(const QList<LatexColumn> &columns)
+QString latexTable(const QList<LatexColumn> &columns, const QStringList &notes)
 {
     const SizedColumns sized(columns.cbegin(), columns.cend());
     QStringList environments;
@@ -139,6 +139,8 @@ QString latexTable(const QList<LatexColumn> &columns)
     QString table = environments.join(u"\\par\\medskip\n"_s);
     if (totalWidth(sized, &SizedColumn::natural, kUsualColumnGap) > kUsualTableRoom || table.contains(u"\\linewidth"))
         table = u"{\\footnotesize\\setlength{\\tabcolsep}{4pt}\n"_s + table + u"\\par}\n"_s;
+    for (const QString &note : notes)
+        table += u"\\par\\smallskip{\\footnotesize\\raggedright "_s + latexText(note, kSmallTableRoom) + u"\\par}\n"_s;
     return packageComment(table) + table;
 }
 

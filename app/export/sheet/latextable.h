@@ -12,6 +12,7 @@ struct LatexColumn
 
 /// A table that fits the text of a default article, after a comment that names its packages. A wide or long table is set in 8 pt
 /// and wraps. If that is not enough, its further columns continue below, each time after those that name a row.
-QString latexTable(const QList<LatexColumn> &columns);
+/// The notes are paragraphs below it.
+QString latexTable(const QList<LatexColumn> &columns, const QStringList &notes);
 
 } // namespace retrylab

@@ -88,7 +88,10 @@ double latexWordWidth(const QString &word)
     for (const char32_t character : word.toUcs4()) {
         const auto own = std::ranges::find_if(
             classes, [character](const auto &one) { return one.first.contains(QChar::fromUcs4(character)); });
-        width += own != classes.end() ? own->second : pdfLatexLacks(character) ? codePoint : widest;
+        if (own != classes.end())
+            width += own->second;
+        else
+            width += pdfLatexLacks(character) ? codePoint : widest;
     }
     return width;
 }

@@ -1,7 +1,6 @@
 #include "export/sheet/sheet.h"
 
 #include "export/sheet/latextable.h"
-#include "export/sheet/latextext.h"
 
 #include <QJsonArray>
 #include <QJsonDocument>
@@ -102,11 +101,10 @@ void printLatex(const Sheet &sheet, QTextStream &out)
             own.hasNumbers = own.hasNumbers && (row[column].typeId() == QMetaType::Int || row[column].typeId() == QMetaType::LongLong);
         }
     }
-    out << latexTable(columns);
-    for (const QString &note : sheet.notes) {
-        for (const QString &line : note.split(u'\n'))
-            out << "% " << latexText(cellText(line)) << '\n';
-    }
+    QStringList notes;
+    for (const QString &note : sheet.notes)
+        notes << cellText(QString(note).replace(u'\n', u' '));
+    out << latexTable(columns, notes);
 }
 
 void printCsv(const Sheet &sheet, QTextStream &out)

@@ -242,7 +242,8 @@ private Q_SLOTS:
         row("starter and syntax error", {{"a/hw.py", starter}, {"a/mine.py", m_syntaxError}}, "0 review", "Ignored: mine.py");
         row("newer hand-in", {{"a/a.html", QByteArray(handIn).replace("\"version\":", "\"version\":9")}}, "0 review",
             "newer Retry Lab");
-        row("truncated hand-in", {{"a/a.html", handIn.left(200)}}, "0 review", "invalid JSON");
+        row("truncated hand-in", {{"a/a.html", handIn.left(handIn.indexOf("application/json") + 80)}}, "0 review",
+            "invalid JSON");
         row("oversized hand-in", {{"a/a.html", handIn + QByteArray(kHandInSizeLimit, ' ')}}, "0 review", "exceeds the limit");
     }
 

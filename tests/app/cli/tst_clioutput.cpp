@@ -30,7 +30,8 @@ private Q_SLOTS:
                        "  2 & a\\textbackslash{}b \\{c\\} \\$1 \\#2 \\textasciitilde{}\\textasciicircum{} $\\times$2 \\\\\n"
                        "  3 & {[}1] {*} -{}-all \\textasciigrave{}x\\textasciigrave{} $<$b$>$ $|$ “q” "
                        "\\ifdefined\\Uchar 😀\\else(U+1F600)\\fi{} $\\emptyset$ \\\\\n"
-                       "  \\bottomrule\n\\end{tabular}\n% a note\n% of two lines\n");
+                       "  \\bottomrule\n\\end{tabular}\n"
+                       "\\par\\smallskip{\\footnotesize\\raggedright a note of two lines\\par}\n");
         sheet.rows = {{qint64(1), "한 번", 7}};
         text.clear();
         print(sheet, Format::Latex, out);

@@ -241,6 +241,18 @@ private Q_SLOTS:
         QCOMPARE(after.result, "before COMMIT");
     }
 
+    void theFileSaysWhyItsRecordsAreGone()
+    {
+        Experiment late = LabTest::experiment(u"one-commit", "before-reply");
+        late.keepSeconds = 60;
+        late.retryAfterSeconds = 120;
+        const Timeline run = LabTest().run(late);
+        const qsizetype purge = std::ranges::find(run.events(), EventKind::RecordsPurged, &Event::kind) - run.events().begin();
+        QCOMPARE(diagramAt(run, purge).file.lines, (QStringList{"1 job", "1 record"}));
+        QCOMPARE(diagramAt(run, purge + 1).file.lines, (QStringList{"1 job", "0 records", "(expired)"}));
+        QCOMPARE(diagramAt(run, run.events().size()).file.lines, (QStringList{"2 jobs", "1 record"}));
+    }
+
     void aReplacedWorkerStaysWhileItsClientWaits()
     {
         Experiment experiment = LabTest::experiment(u"one-commit", "before-commit");

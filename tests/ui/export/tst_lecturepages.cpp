@@ -125,9 +125,11 @@ private Q_SLOTS:
                 QVERIFY2(opening.contains(squeezed(slide.title)) && opening.contains(caption), qPrintable(slide.title));
                 if (step.isText())
                     continue;
-                for (const QString &question : {opening, worksheet})
-                    QVERIFY2(question.contains(caption) && !question.contains(conclusion), qPrintable(slide.title));
-                QVERIFY2(textOf(slides, page).contains(conclusion) && key.contains(conclusion), qPrintable(slide.title));
+                const bool isOnPaper = !slide.options.isCovered(); // A vote has no answer to work out.
+                QVERIFY2(!opening.contains(conclusion) && !worksheet.contains(conclusion), qPrintable(slide.title));
+                QVERIFY2(worksheet.contains(caption) == isOnPaper && key.contains(conclusion) == isOnPaper,
+                         qPrintable(slide.title));
+                QVERIFY2(textOf(slides, page).contains(conclusion), qPrintable(slide.title));
 
                 const auto probe = TextProbe::of(slides.pageSize, slides.pages[page++]);
                 const qreal largest = heightOf(std::ranges::max(probe->words(), {}, heightOf));
@@ -427,7 +429,7 @@ private Q_SLOTS:
 
     SLOW void everyKindIsWritten()
     {
-        QVERIFY(saveRuns(m_chapter.sliced(2, 2), m_folder.filePath("two.retrylab")));
+        QVERIFY(saveRuns(m_chapter.sliced(6, 2), m_folder.filePath("two.retrylab")));
         QCOMPARE(lecture({"two.retrylab", "--as", "worksheet", "-o", "sheet.pdf"}), 0);
         QVERIFY(read("sheet.pdf").startsWith("%PDF") && read("sheet-answers.pdf").startsWith("%PDF"));
         QCOMPARE(lecture({"two.retrylab", "-o", "figures", "--format", "svg"}), 0);
@@ -439,7 +441,7 @@ private Q_SLOTS:
             QVERIFY((read("notes/notes.md") + read("notes/handout.md")).contains("](" + name.toUtf8()));
         QVERIFY(read("sheet.pdf").contains("/Lang (en)"));
         QCOMPARE(lecture({"two.retrylab", "-o", "two.html"}), 0);
-        QVERIFY(read("two.html").contains(slideOf(m_chapter[3]).conclusion.toUtf8()));
+        QVERIFY(read("two.html").contains(slideOf(m_chapter[7]).conclusion.toUtf8()));
 
         const QByteArray input = read("two.retrylab");
         for (const char *mistake : {"two.retrylab -o two.retrylab", "two.html -o two.retrylab --as slides", "-o x.doc",

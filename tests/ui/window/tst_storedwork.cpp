@@ -87,8 +87,8 @@ private Q_SLOTS:
         const QJsonObject before = storedExperiment();
         QCOMPARE(before["clients"].toInt(), 4);
         QVariantMap preferences;
-        for (const char *key : {"animations", "asksAtDeath", "layout", "presentationTextSize", "recentFiles",
-                                "scheme", "speed", "textSize"}) {
+        for (const char *key :
+             {"animations", "asksAtDeath", "layout", "presentationTextSize", "recentFiles", "scheme", "speed", "textSize"}) {
             if (QSettings().contains(key))
                 preferences[key] = QSettings().value(key);
         }

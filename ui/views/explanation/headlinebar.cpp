@@ -47,7 +47,7 @@ QString inTwoLines(QString text)
 HeadlineBar::HeadlineBar(QWidget *parent)
     : QWidget(parent), m_sign(new QLabel), m_text(new FittedLabel), m_detail(new FittedLabel), m_feedback(new FittedLabel),
       m_class(new QCheckBox), m_continue(new QPushButton), m_next(new QPushButton), m_link(new LinkButton("lessonLink")),
-      m_words(new QVBoxLayout), m_pollControls(new QVBoxLayout), m_adviceRow(new QWidget),
+      m_titleRow(new QHBoxLayout), m_words(new QVBoxLayout), m_pollControls(new QVBoxLayout), m_adviceRow(new QWidget),
       m_advice(new QBoxLayout(QBoxLayout::LeftToRight, m_adviceRow)), m_choicesBeside(new QHBoxLayout),
       m_choicesBelow(new QHBoxLayout)
 {
@@ -62,11 +62,10 @@ HeadlineBar::HeadlineBar(QWidget *parent)
     m_text->setObjectName(QStringLiteral("headlineText"));
     m_detail->setObjectName(QStringLiteral("headlineDetail"));
     m_words->setSpacing(0);
-    auto *title = new QHBoxLayout;
-    title->setSpacing(10);
-    title->addWidget(m_sign);
-    title->addWidget(m_text, 1);
-    m_words->addLayout(title);
+    m_titleRow->setSpacing(10);
+    m_titleRow->addWidget(m_sign);
+    m_titleRow->addWidget(m_text, 5);
+    m_words->addLayout(m_titleRow);
     m_words->addWidget(m_detail);
 
     auto *rows = new QVBoxLayout(this);
@@ -270,16 +269,29 @@ void HeadlineBar::placeChoices()
 {
     const qsizetype count = m_question ? choicesOf(*m_question).size() : 0;
     if (const bool below = m_isInColumn || count > (m_isCompact ? 0 : 3); std::exchange(m_hasChoicesBelow, below) != below) {
-        QList<QWidget *> parts(m_choices.begin(), m_choices.end());
-        for (QWidget *part : parts << m_adviceRow) {
-            (below ? m_choicesBeside : m_choicesBelow)->removeWidget(part);
-            (below ? m_choicesBelow : m_choicesBeside)->addWidget(part, part == m_adviceRow ? 1 : 0);
+        for (QWidget *choice : m_choices) {
+            (below ? m_choicesBeside : m_choicesBelow)->removeWidget(choice);
+            (below ? m_choicesBelow : m_choicesBeside)->addWidget(choice);
         }
         fitToWindow();
     }
+    placeAdvice();
     m_pollControls->setDirection(m_isCompact && m_hasChoicesBelow ? QBoxLayout::RightToLeft : QBoxLayout::TopToBottom);
     for (int place = 0; place < maxChoices; ++place)
         m_choices[std::size_t(place)]->setVisible(place < count);
+}
+
+/// On a slide it stands beside the title, because the sentence below needs the whole width.
+void HeadlineBar::placeAdvice()
+{
+    QHBoxLayout *place = m_isCompact ? m_titleRow : m_choicesBeside;
+    if (m_hasChoicesBelow)
+        place = m_choicesBelow;
+    if (place->indexOf(m_adviceRow) == place->count() - 1 && place->count() > 0)
+        return;
+    for (QHBoxLayout *row : {m_titleRow, m_choicesBeside, m_choicesBelow})
+        row->removeWidget(m_adviceRow);
+    place->addWidget(m_adviceRow, place == m_titleRow ? 2 : 1);
 }
 
 bool HeadlineBar::isWhole() const
@@ -419,7 +431,7 @@ void HeadlineBar::fitFont()
     setFontPixels(*m_sign, m_isInColumn ? pixels * 2 : std::max(10, rowHeight() * 2 / 5));
     const int feedbackStretch = m_next->isHidden() || m_feedback->isHidden() ? 2 : 4; // They share their room.
     static_cast<QBoxLayout *>(layout()->itemAt(0)->layout())
-        ->setStretch(1, m_isInColumn || m_adviceRow->isHidden() ? 0 : feedbackStretch);
+        ->setStretch(1, m_isInColumn || m_isCompact || m_adviceRow->isHidden() ? 0 : feedbackStretch);
     m_adviceRow->setMinimumWidth(m_isInColumn || m_next->isHidden() ? 0 : m_next->sizeHint().width());
     if (m_isInColumn) {
         setChoicePixels(pixels);

@@ -76,6 +76,7 @@ private:
     void speakText();
     void showVotes();
     void placeChoices();
+    void placeAdvice();
     /// The height of the text, without a row of choices.
     int rowHeight() const;
     void fitColumn();
@@ -91,6 +92,7 @@ private:
     QCheckBox *m_class;
     QPushButton *m_continue, *m_next;
     LinkButton *m_link;
+    QHBoxLayout *m_titleRow;
     QVBoxLayout *m_words, *m_pollControls;
     QWidget *m_adviceRow; ///< The next step, the feedback and the link.
     QBoxLayout *m_advice;

@@ -109,10 +109,16 @@ private:
         m_painter.setFont(font);
         m_painter.setPen(font.strikeOut() ? m_colors.dim : m_colors.text);
         paintElided(step.text, room, Qt::AlignLeft);
+        const qreal textRight = room.left() + QFontMetricsF(font).horizontalAdvance(step.text);
+        QRect noteRoom = m_layout.stepNoteRect(number);
         if (step.emphasis == StepList::Step::Emphasis::Lost)
-            paintLoss(step.note, room.left() + QFontMetricsF(font).horizontalAdvance(step.text), m_layout.stepNoteRect(number));
-        else
-            paintNote(step.note, m_layout.stepNoteRect(number), false);
+            return paintLoss(step.note, textRight, noteRoom);
+        if (font.strikeOut()) { // Under the outcome of a cut point, it would read as part of that.
+            const qreal width = QFontMetricsF(m_layout.font()).horizontalAdvance(step.note.text) + m_layout.lineHeight() / 2;
+            noteRoom.setLeft(std::min(noteRoom.left(), int(textRight)));
+            noteRoom.setRight(std::min(noteRoom.right(), int(textRight + width)));
+        }
+        paintNote(step.note, noteRoom, false);
     }
 
     void paintLoss(const StepList::Note &note, qreal textRight, QRectF room) const

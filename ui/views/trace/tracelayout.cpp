@@ -3,6 +3,7 @@
 #include "support/i18n/contexts.h"
 #include "trace/tracecaptions.h"
 
+#include <QRegularExpression>
 #include <QTextBoundaryFinder>
 
 #include <algorithm>
@@ -85,6 +86,13 @@ public:
 private:
     qreal widthOf(const TraceLayout::Text &text) const { return m_font.width(text.text, text.style); }
 
+    /// A duration stays with its unit.
+    static bool isSpaceForBreak(const QString &rest)
+    {
+        static const QRegularExpression unit(QStringLiteral("^ (ms|s|min|h|d)\\b"));
+        return rest.startsWith(u' ') && !unit.match(rest).hasMatch();
+    }
+
     /// Up to a space if possible, and never zero.
     qsizetype fittingLength(const TraceLayout::Text &text) const
     {
@@ -92,7 +100,8 @@ private:
         qsizetype length = finder.toNextBoundary(), word = 0;
         while (finder.toNextBoundary() > 0 && m_x + m_font.width(text.text.first(finder.position()), text.style) <= m_limit) {
             length = finder.position();
-            word = length < text.text.size() && text.text[length] == u' ' ? length : word;
+            if (isSpaceForBreak(text.text.sliced(length)))
+                word = length;
         }
         return word > 0 ? word : length;
     }

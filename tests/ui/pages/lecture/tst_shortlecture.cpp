@@ -157,7 +157,7 @@ private Q_SLOTS:
         const QList<Scenario> all = chapterScenarios();
         QStringList concluded;
         int presses = 0;
-        for (; textSlide() != findScenario(u"summary")->title() && presses < 100; ++presses) {
+        for (; textSlide() != findScenario(u"recap")->title() && presses < 100; ++presses) {
             key(Qt::Key_PageDown);
             waitForRest();
             savePicture(QString::asprintf("short-%02d", presses + 1));
