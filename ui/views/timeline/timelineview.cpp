@@ -20,8 +20,9 @@ constexpr int kRefreshMs = 250;                      ///< Numbers that change mo
 constexpr int kFastRefreshMs = 100, kFastBatch = 40; ///< For runs that deliver this many events at a time.
 // In lines of text.
 constexpr qreal kLargeDiagramHeight = 14.7, kSimpleDiagramHeight = 11.5, kUsualDiagramWidth = 36,
-                kLeastHeightForLargeDiagram = 11, kLeastHeightForDiagram = 9, kLeastPresentedWidth = 26;
-constexpr int kLeastSlideWidth = 40;                                 ///< In font sizes.
+                kLeastHeightForLargeDiagram = 11, kLeastHeightForDiagram = 9;
+// In font sizes. Beside the storage layers a slide has no room for the diagram, and at 1024 pixels none for larger labels.
+constexpr int kLeastSlideWidth = 36, kWidthForLargeLabels = 38;
 constexpr qreal kMostDiagramShare = 0.56, kMostPresentedShare = 0.5; ///< Of the view's height, if something stands below it.
 } // namespace
 
@@ -345,7 +346,7 @@ bool TimelineView::hasRoomForDiagram() const
 {
     const qreal em = fontMetrics().height();
     const bool isOfOtherProgram = m_model.experiment().clients == 0;
-    const bool isIllegible = m_picture.hidesLaterRows && width() < kLeastPresentedWidth * em; // As beside the storage layers.
+    const bool isIllegible = m_picture.hidesLaterRows && width() < kLeastSlideWidth * fontInfo().pixelSize();
     return !isOfOtherProgram && !isIllegible && height() >= kLeastHeightForDiagram * em;
 }
 
@@ -364,7 +365,7 @@ void TimelineView::refreshDiagram() const
                            .canFold = hasRun && !m_isCovered,
                            .showsControls = m_showsControls,
                            .isPresented = m_picture.hidesLaterRows,
-                           .fillsSlide = showsOnlyDiagram() && width() >= kLeastSlideWidth * fontInfo().pixelSize()},
+                           .fillsSlide = showsOnlyDiagram() && width() >= kWidthForLargeLabels * fontInfo().pixelSize()},
                           m_isAnimated);
     m_diagram->setWantedHeight(m_diagram->isFolded() ? m_diagram->foldedHeight() : largeHeightOf(diagram));
 }
