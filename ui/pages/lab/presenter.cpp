@@ -63,7 +63,7 @@ bool Presenter::liftCover() const
 
 QList<qsizetype> Presenter::keyMoments() const
 {
-    if (const QList<qsizetype> stops = driverStops(); !stops.isEmpty())
+    if (QList<qsizetype> stops = driverStops(); !stops.isEmpty())
         return stops;
     const Recording run = m_playback.recording({});
     return keyMomentsOf(run.experiment, run.events);
