@@ -152,6 +152,9 @@ private Q_SLOTS:
 
         m_window->setPresenting(false);
         m_window->resize(kSize);
+        find<QAction>("editChapter")->trigger();
+        QTRY_VERIFY(lecture().isOpen());
+        lecture().select(kEffectOnlyStep);
         clickSegment("slideSide", 1);
         QTRY_VERIFY(find<SlidePreview>()->isUpToDate());
         save(*m_window, "lecture-page");

@@ -281,10 +281,10 @@ void HeadlineBar::placeChoices()
         m_choices[std::size_t(place)]->setVisible(place < count);
 }
 
-/// On a slide it stands beside the title, because the sentence below needs the whole width.
+/// On a slide, feedback without a button stands beside the title, because the sentence below needs the whole width.
 void HeadlineBar::placeAdvice()
 {
-    QHBoxLayout *place = m_isCompact ? m_titleRow : m_choicesBeside;
+    QHBoxLayout *place = m_isCompact && m_nextText.isEmpty() ? m_titleRow : m_choicesBeside;
     if (m_hasChoicesBelow)
         place = m_choicesBelow;
     if (place->indexOf(m_adviceRow) == place->count() - 1 && place->count() > 0)
@@ -430,8 +430,8 @@ void HeadlineBar::fitFont()
     const int pixels = fontInfo().pixelSize();
     setFontPixels(*m_sign, m_isInColumn ? pixels * 2 : std::max(10, rowHeight() * 2 / 5));
     const int feedbackStretch = m_next->isHidden() || m_feedback->isHidden() ? 2 : 4; // They share their room.
-    static_cast<QBoxLayout *>(layout()->itemAt(0)->layout())
-        ->setStretch(1, m_isInColumn || m_isCompact || m_adviceRow->isHidden() ? 0 : feedbackStretch);
+    const bool hasAdviceBeside = m_choicesBeside->indexOf(m_adviceRow) >= 0 && !m_adviceRow->isHidden();
+    static_cast<QBoxLayout *>(layout()->itemAt(0)->layout())->setStretch(1, hasAdviceBeside ? feedbackStretch : 0);
     m_adviceRow->setMinimumWidth(m_isInColumn || m_next->isHidden() ? 0 : m_next->sizeHint().width());
     if (m_isInColumn) {
         setChoicePixels(pixels);
