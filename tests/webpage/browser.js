@@ -20,12 +20,13 @@ class Page extends Browser {
 
     /// Opens a page as a new reader does.
     async visit(file) {
+        const forget = '(() => { try { sessionStorage.clear(); } catch { /* It is denied. */ } })()';
         if (this.url) {
-            await this.run('(() => { try { sessionStorage.clear(); } catch { /* It is denied. */ } })()');
+            await this.run(forget);
             await this.navigate('about:blank');
         }
         this.url = (file instanceof URL ? file : pathToFileURL(file)).href;
-        await this.navigate(this.url);
+        await this.navigate(this.url, forget);
     }
 
     /// A real click in the middle of the first element that matches.

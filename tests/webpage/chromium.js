@@ -34,10 +34,13 @@ class Browser {
         return this.send('Emulation.setDeviceMetricsOverride', {width, height, deviceScaleFactor: 1, mobile: isPhone});
     }
 
-    async navigate(url) {
+    /// `prelude` runs before the page's scripts. A change of the storage by the previous page may not have reached this one.
+    async navigate(url, prelude = '') {
+        const {identifier} = await this.send('Page.addScriptToEvaluateOnNewDocument', {source: prelude});
         const loaded = this.next('Page.loadEventFired');
         await this.send('Page.navigate', {url});
         await loaded;
+        await this.send('Page.removeScriptToEvaluateOnNewDocument', {identifier});
     }
 
     async reload() {
@@ -46,7 +49,7 @@ class Browser {
         await loaded;
     }
 
-    /// To an earlier address of the same this.
+    /// To an earlier address of the same page.
     async back() {
         const arrived = Promise.race([this.next('Page.loadEventFired'), this.next('Page.navigatedWithinDocument')]);
         await this.run('history.back()');

@@ -197,6 +197,8 @@ private Q_SLOTS:
                     key(Qt::Key_PageDown);
                 key(Qt::Key_PageDown);
             }
+            if (step.id() == "recap")
+                key(Qt::Key_PageDown);
             if (step.isText() || step.options().isCovered()) // A vote has no answer.
                 continue;
             QTRY_VERIFY(step.isSetUpIn(now().experiment()) && isAsking());
