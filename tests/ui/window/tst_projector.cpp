@@ -88,7 +88,8 @@ class TestProjector : public QObject, private WindowTest
         // The run controls of a what-if take their room from the picture.
         const int below = m_window->height() - picture->mapTo(m_window.get(), QPoint()).y();
         const int room = isShown("designs") ? below : std::min(below, picture->height());
-        const bool onlyAsks = isAsking() && !isShown("designs") && m_window->view().findChild<StepDiagram *>()->isVisible();
+        const bool onlyAsks = isAsking() && !isShown("designs") &&
+                              (m_window->view().isServerCovered() || m_window->view().findChild<StepDiagram *>()->isVisible());
         if (picture->isVisible() && room * 100 < m_window->height() * (onlyAsks ? 55 : 70))
             problems << QStringLiteral("the picture has only %1% of the height").arg(room * 100 / m_window->height());
         for (const StepDiagram *steps : picture->findChildren<StepDiagram *>()) {
