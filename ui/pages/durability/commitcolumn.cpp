@@ -73,7 +73,8 @@ void CommitColumn::setSettings(const FileSettings &settings)
     m_settings->setSettings(settings);
     m_isExtra = settings.synchronous == Synchronous::Extra;
     m_walNote->setVisible(settings.journal == Journal::Wal && settings.synchronous != Synchronous::Off);
-    stopPlaying();
+    m_player.stop();
+    retranslate();
 }
 
 void CommitColumn::setOffersAllModes(bool offers)
@@ -88,13 +89,20 @@ void CommitColumn::togglePlaying()
     if (!m_viewer.shown().moment)
         m_viewer.rewind();
     m_player.start(m_viewer.shown().listsOperations ? kPlayedOperationMs : kPlayedStepMs);
-    retranslate();
+    showPlayState();
 }
 
+/// It must not use the viewer, which is gone when the page is hidden by its destruction.
 void CommitColumn::stopPlaying()
 {
     m_player.stop();
-    retranslate();
+    showPlayState();
+}
+
+void CommitColumn::showPlayState()
+{
+    m_play->setText(isPlaying() ? tr("Pause") : tr("Play the commit"));
+    m_play->setIcon(glyphIcon(isPlaying() ? Glyph::Pause : Glyph::Play));
 }
 
 void CommitColumn::revealCut()
@@ -110,9 +118,8 @@ void CommitColumn::retranslate()
     m_walNote->setText(m_isExtra ? tr("In WAL mode, EXTRA is the same as FULL.") + u' ' + ofHeader : ofHeader);
     m_operations->setText(m_operations->isChecked() ? tr("Group the operations into steps") : tr("Show each file operation"));
     m_operations->setToolTip(tr("With single operations, the power can also be cut inside a step"));
-    m_play->setText(isPlaying() ? tr("Pause") : tr("Play the commit"));
+    showPlayState();
     m_play->setToolTip(tr("Show the steps one by one, and then cut the power. Page Down shows one step."));
-    m_play->setIcon(glyphIcon(isPlaying() ? Glyph::Pause : Glyph::Play));
     m_play->setFixedHeight(fontMetrics().height() * 9 / 4);
     QFont bold;
     bold.setBold(true);

@@ -47,6 +47,7 @@ protected:
 
 private:
     void revealCut();
+    void showPlayState();
     void retranslate();
 
     CommitViewer &m_viewer;
