@@ -153,8 +153,8 @@ private Q_SLOTS:
         m_window->setPresenting(false);
         m_window->resize(kSize);
         find<QAction>("editChapter")->trigger();
-        QTRY_VERIFY(lecture().isOpen());
-        lecture().select(kEffectOnlyStep);
+        QTRY_VERIFY(m_window->lecture().isOpen());
+        m_window->lecture().select(kEffectOnlyStep);
         clickSegment("slideSide", 1);
         QTRY_VERIFY(find<SlidePreview>()->isUpToDate());
         save(*m_window, "lecture-page");
