@@ -14230,6 +14230,10 @@
         <source>Page Down goes on to its result.</source>
         <translation>Page Down을 누르면 결과까지 진행합니다.</translation>
     </message>
+    <message>
+        <source>Without the slide’s message faults</source>
+        <translation>슬라이드의 메시지 장애 없음</translation>
+    </message>
 </context>
 <context>
     <name>retrylab::CheckListView</name>

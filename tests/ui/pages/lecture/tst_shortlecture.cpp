@@ -114,6 +114,14 @@ private Q_SLOTS:
         QVERIFY(m_window->presentation().row() == 1 && playback().showsEnd() && !isCovered());
     }
 
+    void aWhatIfSaysThatTheRequestIsNoLongerLost()
+    {
+        presentSlides(openingSlides(true));
+        waitForVote(0);
+        m_window->view().settings().chooseDesign(*findDesign(u"one-commit"));
+        QTRY_VERIFY2(caption().contains("Without the slide’s message faults"), qPrintable(caption()));
+    }
+
     void withoutQuestionsTheCoverStillLiftsFirst()
     {
         find<QAction>("asks")->trigger();

@@ -27,6 +27,8 @@ QStringList WhatIfLog::changes(const Experiment &plan, Experiment tried)
         changes = differingSettings(tried, plan);
     if (changes.isEmpty() && tried.cutOutcome != plan.cutOutcome)
         changes << CaptionBar::tr("Another outcome of the power cut");
+    if (takesMessages(plan.schedule) && tried.schedule.isEmpty()) // Another design or fault drops the schedule.
+        changes << CaptionBar::tr("Without the slide’s message faults");
     return changes;
 }
 
