@@ -81,7 +81,7 @@ fi
 
 if [ "$preset" = windows ]; then run_in_wine; fi
 [ "$preset" != conda ] || export RETRYLAB_PYTHON="${RETRYLAB_PYTHON:-$conda_prefix/bin/python3}"
-[ "$preset" = conda ] || [ ! -d /usr/share/fonts/truetype/unfonts-core ] || export FONTCONFIG_FILE="$PWD/tests/support/fonts.conf"
+[ "$preset" = conda ] || [ ! -d /usr/share/fonts/truetype/unfonts-core ] || export FONTCONFIG_FILE="$PWD/tests/data/fonts.conf"
 sh tests/nodesqlite.sh
 
 scratch=$(mktemp -d)
