@@ -184,7 +184,7 @@ private Q_SLOTS:
                                 "selected request",
                                 "text",
                                 "live covered-lost-reply",
-                                "replayed covered-kill"};
+                                "replayed covered-lost-request"};
         QStringList sampled{"live after-commit, start",   "live after-commit, middle",
                             "live traffic-fixed, middle", "live power-cut, back from the next slide",
                             "live exercise-1, end",       "live covered-lost-reply, start"};
