@@ -87,7 +87,9 @@ QString handoutTables(const SavedRun &run, const SlideOptions &options, const Sl
 QString handoutRun(const SavedRun &run, qsizetype index, const Slide &slide, const std::function<QString(NotesFigure)> &image)
 {
     QString markdown;
-    if (!slide.options.isCovered())
+    if (slide.options.isCovered())
+        markdown = paragraphsOf(alternativeTextOf(run, NotesFigure::Question));
+    else
         markdown = inWordStyle(u"Settings"_s, paragraphsOf(stepSettings(run).join(u" · "_s))) + image(NotesFigure::Steps);
     if (slide.prediction)
         markdown += questionOf(*slide.prediction) + inWordStyle(u"Choices"_s, choiceLinesOf(*slide.prediction, false));

@@ -66,7 +66,7 @@ QString causeOfTimeout(const Recording &run)
     for (const Event &event : run.events.first(positionOfTimeout(run))) {
         if (event.kind == EventKind::RequestLost)
             return HeadlineText::tr("The network lost the request.");
-        if (event.kind == EventKind::Killed)
+        if (event.kind == EventKind::Killed && !event.relay) // The client does not wait for a relay.
             return HeadlineText::tr("The server crashed.");
         if (event.kind == EventKind::Replied && event.lost)
             return HeadlineText::tr("The network lost the reply.");

@@ -1,3 +1,4 @@
+#include "export/lecture/lecturehandout.h"
 #include "export/lecture/slide.h"
 #include "export/lecturepages.h"
 #include "export/textprobe.h"
@@ -145,6 +146,8 @@ private Q_SLOTS:
             QVERIFY(words.contains("request-7") && words.contains("retry?"));
             pages << words;
             descriptions << alternativeTextOf(slide, NotesFigure::Question);
+            const QString handout = lectureHandout({slide}, [](qsizetype, NotesFigure) { return QStringList{"a.png"}; });
+            QVERIFY2(handout.section("Should the client retry?", 0, 0).contains("The client has no reply."), qPrintable(handout));
         }
         QCOMPARE(pages.size(), 1);
         QCOMPARE(descriptions.size(), 1);
