@@ -20,13 +20,10 @@ class Page extends Browser {
 
     /// Opens a page as a new reader does.
     async visit(file) {
-        const forget = '(() => { try { sessionStorage.clear(); } catch { /* It is denied. */ } })()';
-        if (this.url) {
-            await this.run(forget);
-            await this.navigate('about:blank');
-        }
+        if (this.url)
+            await this.forgetSession();
         this.url = (file instanceof URL ? file : pathToFileURL(file)).href;
-        await this.navigate(this.url, forget);
+        await this.navigate(this.url);
     }
 
     /// A real click in the middle of the first element that matches.

@@ -21,26 +21,38 @@ class Browser {
             rest = messages.pop();
             messages.forEach(message => this.take(JSON.parse(message)));
         });
-        const {targetInfos} = await this.send('Target.getTargets');
-        const {targetId} = targetInfos.find(target => target.type === 'page');
-        this.session = (await this.send('Target.attachToTarget', {targetId, flatten: true})).sessionId;
+        this.scheme = isDark ? 'dark' : 'light';
+        this.loaded = new Set();
+        await this.forgetSession();
+    }
+
+    /// Continues in a new tab, whose storage is empty. Clearing is unreliable: the next page may still read the old values,
+    /// and a local file that opens its storage before it is parsed may lose all that it stores.
+    async forgetSession() {
+        const previous = this.targetId;
+        this.session = undefined;
+        this.targetId = (await this.send('Target.createTarget', {url: 'about:blank'})).targetId;
+        if (previous)
+            await this.send('Target.closeTarget', {targetId: previous});
+        this.session = (await this.send('Target.attachToTarget', {targetId: this.targetId, flatten: true})).sessionId;
         for (const part of ['Page', 'Runtime', 'Log', 'Network'])
             await this.send(`${part}.enable`);
-        await this.send('Emulation.setEmulatedMedia', {features: [{name: 'prefers-color-scheme', value: isDark ? 'dark' : 'light'}]});
+        await this.send('Page.setLifecycleEventsEnabled', {enabled: true});
+        await this.send('Emulation.setEmulatedMedia', {features: [{name: 'prefers-color-scheme', value: this.scheme}]});
+        if (this.screen)
+            await this.resize(this.screen.width, this.screen.height);
     }
 
     resize(width, height) {
-        const isPhone = width < 500;
-        return this.send('Emulation.setDeviceMetricsOverride', {width, height, deviceScaleFactor: 1, mobile: isPhone});
+        this.screen = {width, height, deviceScaleFactor: 1, mobile: width < 500};
+        return this.send('Emulation.setDeviceMetricsOverride', this.screen);
     }
 
-    /// `prelude` runs before the page's scripts. A change of the storage by the previous page may not have reached this one.
-    async navigate(url, prelude = '') {
-        const {identifier} = await this.send('Page.addScriptToEvaluateOnNewDocument', {source: prelude});
-        const loaded = this.next('Page.loadEventFired');
-        await this.send('Page.navigate', {url});
-        await loaded;
-        await this.send('Page.removeScriptToEvaluateOnNewDocument', {identifier});
+    /// The loader tells this page's load from that of the blank page before it.
+    async navigate(url) {
+        const {loaderId} = await this.send('Page.navigate', {url});
+        while (!this.loaded.has(loaderId))
+            await this.next('Page.lifecycleEvent');
     }
 
     async reload() {
@@ -64,6 +76,8 @@ class Browser {
             return;
         }
         const {method, params} = message;
+        if (method === 'Page.lifecycleEvent' && params.name === 'load')
+            this.loaded.add(params.loaderId);
         if (method === 'Runtime.exceptionThrown')
             this.complaints.push(params.exceptionDetails.exception?.description || params.exceptionDetails.text);
         if (method === 'Log.entryAdded' || method === 'Runtime.consoleAPICalled')

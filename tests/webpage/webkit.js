@@ -57,6 +57,11 @@ class Browser {
         await this.run(`addEventListener('error', event => (window.errors ??= []).push(event.message))`);
     }
 
+    async forgetSession() {
+        await this.run('(() => { try { sessionStorage.clear(); } catch { /* It is denied. */ } })()');
+        await this.navigate('about:blank');
+    }
+
     navigate(url) {
         return this.load('/url', {url});
     }
