@@ -4,6 +4,7 @@
 #include "views/explanation/headlinebar.h"
 #include "views/timeline/diagramview.h"
 #include "views/timeline/timelineview.h"
+#include "window/files/runfiles.h"
 
 #include <QCheckBox>
 #include <QDropEvent>
@@ -13,6 +14,7 @@
 #include <QMimeData>
 #include <QPlainTextEdit>
 #include <QPushButton>
+#include <QSignalSpy>
 
 using namespace retrylab;
 
@@ -39,8 +41,11 @@ class TestLecture : public QObject, private WindowTest
             dialog->findChild<QLineEdit *>()->setText(path);
             QTest::keyClick(dialog->findChild<QLineEdit *>(), Qt::Key_Return);
         });
+        const QSignalSpy hints(m_window->findChild<RunFiles *>(), &RunFiles::hintWanted);
         act();
-        QTRY_VERIFY(loadRuns(path)); // It is written in another thread.
+        // The file exists before the window learns that the save has finished.
+        QTRY_VERIFY(!hints.isEmpty() && hints.constLast().constFirst().toString().endsWith(QDir::toNativeSeparators(path)));
+        QVERIFY(loadRuns(path));
         m_window->activateWindow();
         QVERIFY(QTest::qWaitForWindowActive(m_window.get()));
     }
