@@ -2,7 +2,7 @@
 add_library(retrylab-ui STATIC)
 retrylab_source_group(retrylab-ui views widgets session pages/lab EXCLUDE "^views/timeline/|/(rowsmodel|showntable)\\.cpp$")
 retrylab_source_group(retrylab-ui export views/timeline pages/designs pages/durability pages/retention pages/coding)
-retrylab_source_group(retrylab-ui window pages/lecture pages/course pages/puzzles pages/classroom)
+retrylab_source_group(retrylab-ui window pages/lecture pages/course pages/puzzles pages/reviews pages/classroom)
 retrylab_moc(retrylab-ui window)
 target_precompile_headers(retrylab-ui PRIVATE ${RETRYLAB_COMMON_HEADERS} ${RETRYLAB_FEATURE_HEADERS} ${RETRYLAB_WIDGET_HEADERS})
 target_include_directories(retrylab-ui PUBLIC ${CMAKE_CURRENT_SOURCE_DIR})

@@ -1,6 +1,7 @@
 #include "classroom/results/classsheets.h"
 #include "cli/handlers.h"
 #include "cli/nameencodingoption.h"
+#include "course/lessons/course.h"
 #include "course/lessons/lessoncheck.h"
 #include "course/lessons/lessonreader.h"
 #include "course/lessons/lessonrunner.h"
@@ -150,7 +151,7 @@ int lessonsCollectCommand(const Invocation &call, const Options &options)
     if (call.has(u"bom") && options.format != Format::Csv)
         return usageError(CommandLineText::tr("--bom requires collect with --format csv"));
     const bool hidesNames = call.has(u"hide-names");
-    QList<Lesson> lessons = readLessons(builtInLessons()).lessons;
+    QList<Lesson> lessons = courseLessons();
     if (call.has(u"lessons")) {
         const LessonShelf own = readLessons(QDir(call.value(u"lessons")).absolutePath());
         for (const Error &error : own.errors)

@@ -1,5 +1,7 @@
 #include "course/lessons/course.h"
 
+#include "course/lessons/lessonreader.h"
+#include "course/reviews/reviews.h"
 #include "support/i18n/contexts.h"
 #include "support/i18n/language.h"
 
@@ -116,6 +118,14 @@ QStringList Course::practiceOf(const CourseUnit &unit) const
     return ids;
 }
 
+QStringList Course::furtherReviews() const
+{
+    CourseUnit all;
+    for (const Lesson &review : reviewLessons())
+        all.lessons << review.id;
+    return practiceOf(all);
+}
+
 QStringList Course::order() const
 {
     QStringList ids;
@@ -163,9 +173,14 @@ const Course &builtInCourse()
     return course;
 }
 
+QList<Lesson> courseLessons()
+{
+    return readLessons(builtInLessons()).lessons + reviewLessons();
+}
+
 QList<Lesson> inCourseOrder(QList<Lesson> lessons)
 {
-    static const QStringList order = builtInCourse().order();
+    static const QStringList order = builtInCourse().order() + builtInCourse().furtherReviews();
     std::ranges::stable_sort(lessons, [](const Lesson &a, const Lesson &b) { return order.indexOf(a.id) < order.indexOf(b.id); });
     return lessons;
 }

@@ -72,7 +72,9 @@ struct Course
     int minutesOf(int sitting) const;
     /// The unit's lessons that are not on the core path.
     QStringList practiceOf(const CourseUnit &unit) const;
-    /// The IDs of the core items, then those of the optional practice.
+    /// The IDs of the code reviews that are not on the core path.
+    QStringList furtherReviews() const;
+    /// The IDs of the core items, then those of the optional practice, without the further reviews.
     QStringList order() const;
     /// Null if the ID is not a stage's.
     const CourseStage *stage(const QString &id) const;
@@ -85,7 +87,10 @@ struct Course
 
 const Course &builtInCourse();
 
-/// A teacher's lessons come first and keep their order.
+/// The built-in lessons and the code reviews. Waits for the resources to be parsed.
+QList<Lesson> courseLessons();
+
+/// A teacher's lessons come first and keep their order. The further reviews come last.
 QList<Lesson> inCourseOrder(QList<Lesson> lessons);
 
 } // namespace retrylab

@@ -2,6 +2,7 @@
 
 #include "course/lessons/repairrules.h"
 #include "course/lessons/tasks.h"
+#include "course/reviews/reviews.h"
 #include "support/i18n/contexts.h"
 
 #include <algorithm>
@@ -88,6 +89,7 @@ std::optional<QString> foundFor(const Question &question, const Findings &findin
         return finding.mended ? std::optional(repairResultId(finding.mended->end)) : std::nullopt;
     }
     case Question::Kind::Break: // Judged where it is done.
+    case Question::Kind::Review:
     case Question::Kind::Explain: return std::nullopt;
     case Question::Kind::Choose: break;
     }
@@ -164,6 +166,8 @@ QString answerText(const Lesson &lesson, const Question &question, const QString
 
 QString foundText(const Lesson &lesson, const Question &question, const QString &found)
 {
+    if (question.kind == Question::Kind::Review)
+        return reviewAnswerText(lesson, found);
     if (question.kind == Question::Kind::Predict)
         return valueText(question.fact, found, lesson.run(question.fact.run));
     if (question.kind == Question::Kind::KillPoint)
@@ -191,6 +195,7 @@ Why explainFor(const Lesson &lesson, const Question &question, const Findings &f
     case Question::Kind::Mend:
     case Question::Kind::KillPoint: return explainFinding(findings.value(question.id), question.wanted.fact.moment);
     case Question::Kind::Break:
+    case Question::Kind::Review:
     case Question::Kind::Explain: return {};
     case Question::Kind::Choose: break;
     }

@@ -105,6 +105,7 @@ struct Question
         Explain,   ///< Free text, to be compared with the model answer of the prose. Not graded.
         Break,     ///< Do something to a run so that the condition holds at its end: a number, or more than that.
         Mend,      ///< Repair a run's server by a few moves of its steps.
+        Review,    ///< Whether a handler survives the class of faults that has the question's ID; see course/reviews.
     };
     QString id;
     Kind kind = Kind::Predict;
@@ -140,6 +141,7 @@ struct Lesson
     int gradedQuestions() const;
     /// The one that is a task; nullptr: the lesson asks questions.
     const Question *task() const;
+    bool isReview() const { return !questions.isEmpty() && questions.constFirst().kind == Question::Kind::Review; }
 };
 
 } // namespace retrylab

@@ -88,6 +88,7 @@ bool isAnswer(const Lesson &lesson, const Question &question, const QString &ans
     case Question::Kind::Choose: return question.runs.contains(answer.startsWith(u'-') ? answer.mid(1) : answer);
     case Question::Kind::Break:
     case Question::Kind::Mend:
+    case Question::Kind::Review:
     case Question::Kind::Explain: break;
     }
     return false;

@@ -18,6 +18,15 @@ bool isLessonFinished(const Lesson &lesson, const Progress &progress)
     });
 }
 
+int missedAnswers(const Lesson &lesson, const Progress &progress)
+{
+    auto latest = progress.firstAnswers(lesson.id);
+    latest.insert(progress.lessons.value(lesson.id));
+    return int(std::ranges::count_if(lesson.questions, [&latest](const Question &question) {
+        return question.isGraded() && latest.contains(question.id) && !latest[question.id].right;
+    }));
+}
+
 bool hasFinishedPredecessors(const QString &id, const QList<Lesson> &lessons, const Progress &progress)
 {
     const auto isFinished = [&](const QString &replaced) {

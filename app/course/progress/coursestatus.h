@@ -9,6 +9,9 @@ namespace retrylab {
 /// Whether every prediction has been graded, right or wrong, and every task solved.
 bool isLessonFinished(const Lesson &lesson, const Progress &progress);
 
+/// How many of its predictions were wrong when they were last answered.
+int missedAnswers(const Lesson &lesson, const Progress &progress);
+
 /// Whether the learner has finished all the lessons that this one has replaced on the core path.
 bool hasFinishedPredecessors(const QString &id, const QList<Lesson> &lessons, const Progress &progress);
 

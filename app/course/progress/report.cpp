@@ -6,6 +6,7 @@
 #include "course/progress/coursestatus.h"
 #include "course/progress/puzzleanswer.h"
 #include "course/progress/score.h"
+#include "course/reviews/reviews.h"
 #include "export/sheet/sheet.h"
 #include "support/i18n/contexts.h"
 #include "support/i18n/language.h"
@@ -171,6 +172,10 @@ QList<ReportPart> reportParts(const QList<Lesson> &lessons, const HandIn &handIn
         ReportSection texts{name}, predictions{name, {scoreOf(lesson, handIn)}};
         for (const ReportRow &one : reportRows(lesson, handIn.progress))
             (one.isWritten ? texts : predictions).rows << one;
+        if (lesson.isReview() && !predictions.rows.isEmpty()) {
+            predictions.lines << toPlainText(reviewAssumptions(lesson));
+            predictions.code = textOfCode(reviewedCode(lesson));
+        }
         if (!texts.rows.isEmpty())
             written.sections << texts;
         if (!predictions.rows.isEmpty())

@@ -62,7 +62,7 @@ Score totalScore(const QList<Lesson> &lessons, const Progress &progress)
 QStringList optionalLessonsOf(const HandIn &handIn)
 {
     const QList<CourseItem> core = builtInCourse().coreItems();
-    QStringList ids = builtInCourse().order().mid(core.size());
+    QStringList ids = builtInCourse().order().mid(core.size()) + builtInCourse().furtherReviews();
     for (const CourseItem &item : core) {
         if (item.wasOptional && !handIn.promotedLessons.contains(item.id))
             ids << item.id;

@@ -65,6 +65,27 @@ CodeTemplate::CodeTemplate(const Design &design, CodeLanguage language)
     set("reserve", CodeText::tr("Reserve the key, or take it over if its %1 s lease has expired.").arg(design.leaseSeconds));
 }
 
+QStringList CodeTemplate::tables() const
+{
+    QString jobs = QStringLiteral("CREATE TABLE jobs(id INTEGER PRIMARY KEY, payload TEXT NOT NULL");
+    if (needs("keyed"))
+        jobs += QStringLiteral(",\n                  scope TEXT, rid TEXT, UNIQUE(scope, rid)");
+    QString requests = QStringLiteral("CREATE TABLE requests(scope TEXT NOT NULL, rid TEXT NOT NULL, payload TEXT NOT NULL,\n"
+                                      "                      result INTEGER");
+    if (!needs("reserve"))
+        requests += QStringLiteral(" NOT NULL");
+    if (needs("lease"))
+        requests += QStringLiteral(", stored_at INTEGER NOT NULL");
+    if (needs("key"))
+        requests += QStringLiteral(", PRIMARY KEY(scope, rid)");
+    QStringList statements{jobs + QStringLiteral(");"), requests + QStringLiteral(");")};
+    if (needs("relay")) {
+        statements << QStringLiteral(
+            "CREATE TABLE outbox(id INTEGER PRIMARY KEY, recipient TEXT NOT NULL, text TEXT NOT NULL, sent_at TEXT);");
+    }
+    return statements;
+}
+
 QStringList CodeTemplate::filled(const char *text) const
 {
     static const QRegularExpression need(QStringLiteral("^\\[(!?)([a-z]+)\\]"));

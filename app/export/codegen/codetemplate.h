@@ -30,6 +30,8 @@ public:
     void need(const char *word) { m_needs.insert(QString::fromLatin1(word)); }
     bool needs(const char *word) const { return m_needs.contains(QString::fromLatin1(word)); }
     QStringList filled(const char *text) const;
+    /// A CREATE TABLE statement for each table of the design.
+    QStringList tables() const;
 
 private:
     QSet<QString> m_needs;

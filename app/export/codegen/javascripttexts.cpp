@@ -77,10 +77,7 @@ constexpr const char *kJavaScriptProgram = R"code(
 const KILL_POINTS = [@points@];
 const REQUEST = [@request@]; // @fields@
 const TABLES = `
-[!keyed]CREATE TABLE jobs(id INTEGER PRIMARY KEY, payload TEXT NOT NULL);
-[keyed]CREATE TABLE jobs(id INTEGER PRIMARY KEY, payload TEXT NOT NULL, scope TEXT, rid TEXT, UNIQUE(scope, rid));
-@requests@
-[relay]CREATE TABLE outbox(id INTEGER PRIMARY KEY, recipient TEXT NOT NULL, text TEXT NOT NULL, sent_at TEXT);
+@tables@
 `;
 [memory]const memory = new Map();
 [after]const sent = [];

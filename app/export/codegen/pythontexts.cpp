@@ -95,10 +95,7 @@ from contextlib import closing
 KILL_POINTS = [@points@]
 REQUEST = (@request@)  # @fields@
 TABLES = """
-[!keyed]CREATE TABLE jobs(id INTEGER PRIMARY KEY, payload TEXT NOT NULL);
-[keyed]CREATE TABLE jobs(id INTEGER PRIMARY KEY, payload TEXT NOT NULL, scope TEXT, rid TEXT, UNIQUE(scope, rid));
-@requests@
-[relay]CREATE TABLE outbox(id INTEGER PRIMARY KEY, recipient TEXT NOT NULL, text TEXT NOT NULL, sent_at TEXT);
+@tables@
 """
 [memory]memory = {}
 [after]sent = []

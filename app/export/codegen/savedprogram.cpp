@@ -29,19 +29,6 @@ bool isReached(const Design &design, int gap)
     return true;
 }
 
-QString requestsTable(const CodeTemplate &code)
-{
-    QString table = QStringLiteral("CREATE TABLE requests(scope TEXT NOT NULL, rid TEXT NOT NULL, payload TEXT NOT NULL,\n"
-                                   "                      result INTEGER");
-    if (!code.needs("reserve"))
-        table += QStringLiteral(" NOT NULL");
-    if (code.needs("lease"))
-        table += QStringLiteral(", stored_at INTEGER NOT NULL");
-    if (code.needs("key"))
-        table += QStringLiteral(", PRIMARY KEY(scope, rid)");
-    return table + QStringLiteral(");");
-}
-
 } // namespace
 
 Result<QString> savedProgram(const Experiment &experiment, CodeLanguage language)
@@ -90,7 +77,7 @@ Result<QString> savedProgram(const Experiment &experiment, CodeLanguage language
              literals({experiment.request.scope, experiment.request.rid, experiment.request.payload}).join(QStringLiteral(", ")) +
                  (hasAge ? QStringLiteral(", 0") : QString()) + (code.needs("version") ? QStringLiteral(", \"\"") : QString()));
     code.set("start", code.needs("clock") ? QStringLiteral(", 0") : QString());
-    code.set("requests", requestsTable(code));
+    code.set("tables", code.tables().join(u'\n'));
     code.set("messageid", experiment.receiverRecognises ? QStringLiteral("INTEGER UNIQUE") : QStringLiteral("INTEGER"));
     code.set("experiment", CodeText::tr("The experiment"));
     code.set("outside", CodeText::tr("External services: a ROLLBACK on the server cannot undo their effects."));
@@ -101,10 +88,7 @@ Result<QString> savedProgram(const Experiment &experiment, CodeLanguage language
     code.set("modules", CodeText::tr("Loading modules this way works both in CommonJS and in an ES module."));
     code.set("heading", heading);
     code.set("last", killPointId(design, int(design.steps.size())));
-    QStringList server;
-    for (const CodeLine &line : serverCode(design, language, points))
-        server << line.text;
-    code.set("server", server.join(u'\n'));
+    code.set("server", textOfCode(serverCode(design, language, points)));
     return code.filled((isPython ? pythonTexts() : javaScriptTexts()).program).join(u'\n') + u'\n';
 }
 

@@ -379,6 +379,14 @@ void ServerWriter::writeRelay()
 
 } // namespace
 
+QString textOfCode(const QList<CodeLine> &lines)
+{
+    QStringList texts;
+    for (const CodeLine &line : lines)
+        texts << line.text;
+    return texts.join(u'\n');
+}
+
 QList<CodeLine> serverCode(const Design &design, CodeLanguage language, const QStringList &killPoints)
 {
     return ServerWriter(design, language, killPoints).generate();

@@ -15,6 +15,9 @@ struct CodeLine
     bool operator==(const CodeLine &) const = default;
 };
 
+/// The lines, without a line break after the last one.
+QString textOfCode(const QList<CodeLine> &lines);
+
 /// The code of the request handler and of the relay. It calls kill_point() at each kill point whose ID is in killPoints.
 QList<CodeLine> serverCode(const Design &design, CodeLanguage language, const QStringList &killPoints = {});
 /// The pragmas of the connection. Empty with the default ones, unless the power is cut.

@@ -1,6 +1,7 @@
 #include "pages/classroom/classwindow.h"
 
 #include "classroom/grading/mainfile.h"
+#include "course/lessons/course.h"
 #include "course/lessons/lessonreader.h"
 #include "handlers/assignments/assignments.h"
 #include "pages/classroom/classlists.h"
@@ -140,7 +141,7 @@ void ClassWindow::read()
 {
     const auto load = [folder = m_folder, own = m_ownLessons, encoding = encoding(), stop = m_stop.get_token()] {
         QList<Lesson> lessons = own.isEmpty() ? QList<Lesson>() : readLessons(own).lessons;
-        lessons += readLessons(builtInLessons()).lessons;
+        lessons += courseLessons();
         const auto classroom = readClassroom(folder, lessons, stop, encoding);
         return std::tuple(lessons, classroom, programsIn(folder, classroom, encoding, stop));
     };

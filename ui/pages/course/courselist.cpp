@@ -148,6 +148,9 @@ void CourseList::addCourse(const QList<Lesson> &lessons)
             addItem(group, id);
         addLesson(group, course.units[unit].recap);
     }
+    QTreeWidgetItem *reviews = addGroup(Section::Reviews);
+    for (const QString &id : course.furtherReviews())
+        addItem(reviews, id);
 }
 
 void CourseList::fill(const QString &ownName, const LessonShelf &own, const LessonShelf &builtIn)
@@ -245,6 +248,7 @@ QString CourseList::groupTitle(const QTreeWidgetItem &group) const
     case Section::SittingRecap: return tr("Recap and break");
     case Section::Summary: return tr("Summary and hand-in");
     case Section::PracticeHeading: return tr("Optional practice");
+    case Section::Reviews: return tr("More code reviews");
     case Section::Practice: return builtInCourse().units[index].recap.proseIn(Language::current()).title;
     }
     return {};

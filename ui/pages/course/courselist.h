@@ -38,7 +38,7 @@ public:
     static QString idOf(const QTreeWidgetItem *item);
 
 private:
-    enum class Section { Own, Core, Summary, PracticeHeading, Practice, Sitting, SittingRecap };
+    enum class Section { Own, Core, Summary, PracticeHeading, Practice, Sitting, SittingRecap, Reviews };
 
     QTreeWidgetItem *addGroup(Section section, int index = 0);
     static QTreeWidgetItem *addItem(QTreeWidgetItem *group, const QString &id);

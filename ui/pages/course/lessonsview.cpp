@@ -5,12 +5,15 @@
 #include "course/progress/coursestatus.h"
 #include "course/progress/progressmerge.h"
 #include "course/progress/score.h"
+#include "course/reviews/reviews.h"
 #include "pages/course/codingpanel.h"
 #include "pages/course/courselist.h"
 #include "pages/course/lessonpage.h"
 #include "pages/course/lessonstage.h"
 #include "pages/course/milestonepage.h"
+#include "pages/course/missedlist.h"
 #include "pages/puzzles/puzzleview.h"
+#include "pages/reviews/reviewpage.h"
 #include "support/i18n/language.h"
 #include "views/questions/questionbox.h"
 #include "views/run/runfigure.h"
@@ -65,7 +68,7 @@ bool mentionsSql(const Prose &prose)
 LessonsView::LessonsView(const QString &workerProgram, const QString &progressFile, QWidget *parent)
     : PageView(parent), m_workerProgram(workerProgram), m_store(progressFile), m_path(new QLabel), m_score(new QLabel),
       m_list(new CourseList), m_page(new LessonPage), m_stage(new LessonStage(workerProgram)),
-      m_milestone(new MilestonePage(workerProgram)), m_columns(new PageSplitter(Qt::Horizontal)),
+      m_milestone(new MilestonePage(workerProgram)), m_missed(new MissedList), m_columns(new PageSplitter(Qt::Horizontal)),
       m_reading(new PageSplitter(Qt::Horizontal)), m_content(new QWidget), m_session(workerProgram),
       m_handIn(*this, m_store, m_session)
 {
@@ -83,7 +86,7 @@ LessonsView::LessonsView(const QString &workerProgram, const QString &progressFi
     leftLayout->setSpacing(4);
     leftLayout->addWidget(m_path);
     leftLayout->addWidget(m_list, 1);
-    m_milestone->addToSummary({m_score}, m_handIn.nameField());
+    m_milestone->addToSummary({m_score, m_missed}, m_handIn.nameField());
     m_columns->addWidget(left);
     m_reading->addWidget(m_page);
     m_reading->addWidget(m_stage);
@@ -115,6 +118,7 @@ LessonsView::LessonsView(const QString &workerProgram, const QString &progressFi
     connect(m_milestone, &MilestonePage::manualRequested, this, &LessonsView::manualRequested);
     connect(m_milestone, &MilestonePage::counterexampleChosen, this, &PageView::counterexampleRequested);
     connect(m_milestone, &MilestonePage::itemRequested, this, &LessonsView::openItem);
+    connect(m_missed, &MissedList::retryRequested, this, &LessonsView::retryMissed);
     connect(m_milestone, &MilestonePage::practiceRequested, this, [this] {
         m_list->openPractice(progress());
         enterItem();
@@ -142,9 +146,7 @@ LessonsView::LessonsView(const QString &workerProgram, const QString &progressFi
     });
     connect(m_page, &LessonPage::nextRequested, this, &LessonsView::openNext);
     connect(m_page, &LessonPage::startOverRequested, this, [this] {
-        m_store.edit({[id = m_page->lesson()->id](Progress &saved) { saved.startOver(id); }, {}, false});
-        m_found.remove(m_page->lesson()->id);
-        updateScores();
+        startOver(m_page->lesson()->id);
         reloadLesson();
     });
     connect(m_stage, &LessonStage::labRequested, this, &LessonsView::replayRequested);
@@ -174,7 +176,8 @@ LessonsView::LessonsView(const QString &workerProgram, const QString &progressFi
 
 LessonsView::~LessonsView()
 {
-    delete m_coding; // It refers to m_store.
+    delete m_coding; // Both refer to m_store.
+    delete m_review;
 }
 
 void LessonsView::takeShelf(const QString &directory, const LessonShelf &shelf)
@@ -184,7 +187,8 @@ void LessonsView::takeShelf(const QString &directory, const LessonShelf &shelf)
         return; // Another folder has been chosen since.
     if (&into == &m_own && directory != m_lastFolder && !shelf.lessons.isEmpty())
         m_lastLesson = shelf.lessons.constFirst().id;
-    into = {directory, {inCourseOrder(shelf.lessons), shelf.errors}, false};
+    const QList<Lesson> reviews = &into == &m_builtIn ? reviewLessons() : QList<Lesson>();
+    into = {directory, {inCourseOrder(shelf.lessons + reviews), shelf.errors}, false};
     fillList();
     if (m_puzzle && m_puzzle->isVisibleTo(window())) // A resumed puzzle takes its keys at once.
         m_puzzle->setFocus();
@@ -235,7 +239,10 @@ void LessonsView::updateScores()
     m_list->showProgress(progress(), status);
     m_path->setText(status.coreText() +
                     (status.left.isEmpty() ? QString() : u'\n' + tr("About %1 min left").arg(status.minutesLeft)));
+    m_missed->setProgress(lessons, progress());
     m_milestone->setStatus(status);
+    if (showsReview())
+        m_review->refresh();
     const HandIn handedIn = handInOf(lessons, progress(), {}, {});
     m_score->setText(passedStagesText(handedIn.progress) + u'\n' + coreScore(lessons, handedIn).text());
 }
@@ -245,6 +252,7 @@ void LessonsView::openLesson(QTreeWidgetItem *item)
     const QString id = CourseList::idOf(item);
     if (id.isEmpty())
         return;
+    m_isRetry = false;
     showLesson(id);
     if (m_own.isLoading) // The lesson to resume may be in that folder.
         return;
@@ -265,9 +273,16 @@ void LessonsView::showLesson(const QString &id, bool keepsFocusedAnswer)
 {
     const auto lesson = m_list->lesson(id);
     m_session.cancel();
-    if (!lesson)
-        return showMilestone(id);
+    if (m_review)
+        m_review->leave();
+    if (!lesson) {
+        hideLesson();
+        m_milestone->setItem(id);
+        return m_milestone->show();
+    }
     m_milestone->hide();
+    if (lesson->isReview())
+        return showReview(lesson);
     m_page->setLesson(lesson, progress(), keepsFocusedAnswer);
     m_page->setRunning(false);
     Results results = m_found.value(lesson->id);
@@ -298,7 +313,7 @@ void LessonsView::showLesson(const QString &id, bool keepsFocusedAnswer)
     }
 }
 
-void LessonsView::showMilestone(const QString &id)
+void LessonsView::hideLesson()
 {
     m_stage->setWide(false);
     m_reading->hide();
@@ -306,8 +321,53 @@ void LessonsView::showMilestone(const QString &id)
         m_puzzle->hide();
         m_puzzle->leave();
     }
-    m_milestone->setItem(id);
-    m_milestone->show();
+}
+
+void LessonsView::showReview(const std::shared_ptr<const Lesson> &review)
+{
+    hideLesson();
+    if (!m_review) {
+        m_review = new ReviewPage(m_workerProgram, m_store);
+        m_content->layout()->addWidget(m_review);
+        connect(m_review, &ReviewPage::marked, this, &LessonsView::updateScores);
+        connect(m_review, &ReviewPage::nextRequested, this, &LessonsView::openNext);
+        connect(m_review, &ReviewPage::anotherRequested, this, &LessonsView::openAnotherReview);
+        connect(m_review, &ReviewPage::widened, m_columns->widget(0), &QWidget::setHidden);
+    }
+    m_review->setReview(review);
+    m_review->show();
+}
+
+bool LessonsView::showsReview() const
+{
+    return m_review && !m_review->isHidden();
+}
+
+/// The first that has no answers. Once all have, they are started over in turn.
+void LessonsView::openAnotherReview()
+{
+    const QStringList ids = builtInCourse().furtherReviews();
+    const auto open = std::ranges::find_if(ids, [this](const QString &id) { return progress().lessons.value(id).isEmpty(); });
+    if (open != ids.end())
+        return openItem(*open);
+    const QString next = ids[(ids.indexOf(CourseList::idOf(m_list->currentItem())) + 1) % ids.size()];
+    startOver(next);
+    openItem(next);
+}
+
+void LessonsView::startOver(const QString &id)
+{
+    m_store.edit({[id](Progress &saved) { saved.startOver(id); }, {}, false});
+    m_found.remove(id);
+    updateScores();
+}
+
+void LessonsView::retryMissed(const QString &id)
+{
+    if (!progress().lessons.value(id).isEmpty()) // Otherwise it has been started over, and may have drafts.
+        startOver(id);
+    openItem(id);
+    m_isRetry = true;
 }
 
 CodingPanel &LessonsView::coding()
@@ -369,7 +429,7 @@ bool LessonsView::isCoding() const
 /// Whether the current item is m_page's lesson.
 bool LessonsView::showsLesson() const
 {
-    return m_page->lesson() && m_milestone->isHidden();
+    return m_page->lesson() && m_milestone->isHidden() && !showsReview();
 }
 
 void LessonsView::openItem(const QString &id)
@@ -394,6 +454,8 @@ void LessonsView::enterItem()
         return;
     if (!m_milestone->isHidden())
         m_milestone->focusText();
+    else if (showsReview())
+        m_review->setFocus();
     else if (m_reading->isHidden())
         m_puzzle->setFocus();
     else
@@ -485,6 +547,8 @@ void LessonsView::start()
         m_coding->test();
     else if (!m_milestone->isHidden())
         m_milestone->primaryButton()->click();
+    else if (showsReview())
+        m_review->primaryButton()->click();
     else if (m_reading->isHidden())
         m_puzzle->continueButton()->click();
     else
@@ -511,7 +575,7 @@ FigureContent LessonsView::figureContent() const
     picture.commit = m_stage->shownCommit();
     if (m_stage->isVisibleTo(this) && picture.commit.analysis)
         return picture;
-    for (const QWidget *area : std::initializer_list<const QWidget *>{m_stage, m_puzzle}) {
+    for (const QWidget *area : std::initializer_list<const QWidget *>{m_stage, m_puzzle, m_review ? m_review->player() : nullptr}) {
         if (area && area->isVisibleTo(this))
             return figureContentOf(*area->findChild<TimelineView *>());
     }
@@ -525,6 +589,8 @@ bool LessonsView::asksFirst()
 
 void LessonsView::openNext()
 {
+    if (m_isRetry)
+        return openItem(kCourseSummaryId.toString());
     m_list->openNext();
     enterItem();
 }

@@ -18,8 +18,10 @@ class CourseList;
 class LessonPage;
 class LessonStage;
 class MilestonePage;
+class MissedList;
 class PageSplitter;
 class PuzzleView;
+class ReviewPage;
 
 /// The page "Course": the course with its scores, and the open lesson with its runs. The coding page replaces them all.
 class LessonsView : public PageView
@@ -82,7 +84,12 @@ private:
     void updateScores();
     void openLesson(QTreeWidgetItem *item);
     void showLesson(const QString &id, bool keepsFocusedAnswer = false);
-    void showMilestone(const QString &id);
+    void hideLesson();
+    void showReview(const std::shared_ptr<const Lesson> &review);
+    void openAnotherReview();
+    void startOver(const QString &id);
+    void retryMissed(const QString &id);
+    bool showsReview() const;
     CodingPanel &coding();
     void showStage(const QString &id);
     void setCoding(bool shows);
@@ -111,6 +118,7 @@ private:
     ProgressStore m_store;
     QString m_lastLesson; ///< Where to resume.
     QString m_lastFolder; ///< The folder of custom lessons that was open at the time.
+    bool m_isRetry = false; ///< The current item was opened from the summary, to which Next returns.
     bool m_hasResumed = false;
     Shelf m_own, m_builtIn;
     QHash<QString, Results> m_found; ///< For the lessons that were run in this session.
@@ -122,9 +130,11 @@ private:
     LessonPage *m_page;
     LessonStage *m_stage;
     MilestonePage *m_milestone;
+    MissedList *m_missed;
     PageSplitter *m_columns;
     QSplitter *m_reading;            ///< The page and the stage.
-    QWidget *m_content;              ///< Shows m_reading, m_puzzle or m_milestone.
+    QWidget *m_content;              ///< Shows m_reading, m_puzzle, m_review or m_milestone.
+    ReviewPage *m_review = nullptr;  ///< Created on first use.
     PuzzleView *m_puzzle = nullptr;  ///< Created on first use.
     CodingPanel *m_coding = nullptr; ///< Created on first use. Shown instead of m_columns.
     LessonSession m_session;

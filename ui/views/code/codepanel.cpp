@@ -3,7 +3,6 @@
 #include "export/codegen/savedprogram.h"
 #include "session/backgroundtask.h"
 #include "support/files/atomicwrite.h"
-#include "views/code/markedcode.h"
 #include "widgets/elidedlabel.h"
 #include "widgets/plaincombo.h"
 
@@ -13,7 +12,6 @@
 #include <QToolButton>
 #include <QVBoxLayout>
 
-#include <algorithm>
 #include <utility>
 
 namespace retrylab {
@@ -79,21 +77,8 @@ void CodePanel::setLanguage(CodeLanguage language)
 
 void CodePanel::setMoment(const Moment &moment, int activeWorker)
 {
-    const auto isShown = [&](int tryNo, bool relay) {
-        return (relay ? moment.experiment().design : moment.experiment().designOfTry(tryNo)) == m_experiment.design;
-    };
-    const auto &workers = moment.workers();
-    const auto isAtWork = [&](const WorkerStatus &worker) {
-        return (worker.phase == WorkerStatus::Phase::AtStep || worker.phase == WorkerStatus::Phase::Blocked) &&
-               isShown(worker.tryNo, worker.relay);
-    };
-    Place now, crash;
-    if (activeWorker >= 0 && activeWorker < workers.size() && isAtWork(workers[activeWorker]))
-        now = {workers[activeWorker].step, workers[activeWorker].relay};
-    else if (const auto one = std::find_if(workers.begin(), workers.end(), isAtWork); one != workers.end())
-        now = {one->step, one->relay};
-    if (const auto &kill = moment.kill(); kill && isShown(kill->tryNo, kill->relay))
-        crash = {kill->step, kill->relay};
+    const CodePlace now = runningPlaceAt(moment, m_experiment.design, activeWorker);
+    const CodePlace crash = crashPlaceAt(moment, m_experiment.design);
     if (std::pair(now, crash) == std::pair(m_now, m_crash))
         return;
     m_now = now;
@@ -107,10 +92,7 @@ void CodePanel::write()
         return;
     m_design->setText(tr("Design: %1").arg(inOneLine(m_experiment.design.title())));
     m_lines = durabilityCode(m_experiment, m_language) + serverCode(m_experiment.design, m_language);
-    QStringList texts;
-    for (const CodeLine &line : std::as_const(m_lines))
-        texts << line.text;
-    m_code->setCode(texts.join(u'\n'));
+    m_code->setCode(textOfCode(m_lines));
     mark();
 }
 
@@ -118,23 +100,9 @@ void CodePanel::mark()
 {
     if (!m_code)
         return;
-    const auto linesOf = [this](const Place &place) {
-        MarkedCode::Lines lines;
-        const auto &steps = place.relay ? m_experiment.design.relay : m_experiment.design.steps;
-        const int step = std::min(place.step,
-                                  int(steps.size()) - 1); // A crash after the last step is shown at the end of that step.
-        for (int i = 0; i < m_lines.size(); ++i) {
-            if (place.step < 0 || m_lines[i].step != step || m_lines[i].relay != place.relay)
-                continue;
-            lines.first = lines.first < 0 ? i : lines.first;
-            lines.last = i;
-        }
-        return lines;
-    };
-    const auto now = linesOf(m_now), crash = linesOf(m_crash);
-    const auto &steps = m_crash.relay ? m_experiment.design.relay : m_experiment.design.steps;
-    const bool isAfterLastStep = crash.first >= 0 && m_crash.step >= steps.size() && crash.last + 1 < m_lines.size();
-    m_code->mark(now, isAfterLastStep ? MarkedCode::Lines{crash.last + 1, crash.last + 1} : crash);
+    const Design &design = m_experiment.design;
+    const MarkedCode::Lines now = linesOfPlace(m_lines, design, m_now), crash = linesOfPlace(m_lines, design, m_crash);
+    m_code->mark(now, linesOfCrash(m_lines, design, m_crash));
     QStringList heard{tr("The design in %1.").arg(codeLanguageName(m_language))};
     if (now.first >= 0)
         heard << tr("Executing line %1: %2").arg(now.first + 1).arg(m_lines[now.first].text.trimmed());

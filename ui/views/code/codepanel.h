@@ -1,18 +1,14 @@
 #pragma once
 
-#include "export/codegen/servercode.h"
-#include "model/history/moment.h"
+#include "views/code/codeplace.h"
 
 #include <QWidget>
-
-#include <array>
 
 class QToolButton;
 
 namespace retrylab {
 
 class ElidedLabel;
-class MarkedCode;
 class PlainCombo;
 
 /// Shows the design as server code, marking the current lines and those where a server crashed. Its widgets are created when it
@@ -40,12 +36,6 @@ protected:
     void changeEvent(QEvent *event) override;
 
 private:
-    struct Place
-    {
-        int step = -1; ///< -1 if there is no position.
-        bool relay = false;
-        bool operator==(const Place &) const = default;
-    };
     void make();
     void retranslate();
     void write();
@@ -59,7 +49,7 @@ private:
     Experiment m_experiment;
     CodeLanguage m_language = CodeLanguage::Python;
     QList<CodeLine> m_lines;
-    Place m_now, m_crash;
+    CodePlace m_now, m_crash;
 };
 
 } // namespace retrylab

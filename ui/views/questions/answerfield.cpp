@@ -113,6 +113,7 @@ AnswerField::AnswerField(const Lesson &lesson, const Question &question, FieldCo
             connect(m_boxes.last(), &QCheckBox::toggled, this, &AnswerField::changed);
         }
         break;
+    case Question::Kind::Review: // It has a page of its own.
     case Question::Kind::Explain:
         m_text = new QPlainTextEdit;
         m_text->setTabChangesFocus(true);

@@ -1,0 +1,66 @@
+#include "pages/reviews/reviewcode.h"
+
+#include "course/reviews/reviews.h"
+#include "pages/coding/editor/pythonhighlighter.h"
+
+#include <QKeyEvent>
+#include <QScrollBar>
+
+namespace retrylab {
+
+ReviewCode::ReviewCode() : m_highlighter(new PythonHighlighter(document()))
+{
+    setObjectName(QStringLiteral("reviewCode"));
+    m_highlighter->setPalette(palette());
+}
+
+void ReviewCode::setReview(const Lesson &review)
+{
+    m_design = reviewedExperiment(review).design;
+    m_lines = reviewedCode(review);
+    verticalScrollBar()->setValue(0);
+    setCode(textOfCode(m_lines));
+}
+
+void ReviewCode::markKillPoint(const QString &id)
+{
+    const std::optional<int> relayStep = relayKillPointFromId(m_design, id);
+    const CodePlace place{relayStep.value_or(killPointFromId(m_design, id).value_or(-1)), relayStep.has_value()};
+    mark({}, linesOfCrash(m_lines, m_design, place));
+}
+
+void ReviewCode::markMoment(const Moment &moment)
+{
+    mark(linesOfPlace(m_lines, m_design, runningPlaceAt(moment, m_design, -1)),
+         linesOfCrash(m_lines, m_design, crashPlaceAt(moment, m_design)));
+}
+
+void ReviewCode::pickCurrentLine()
+{
+    const CodeLine line = m_lines.value(textCursor().blockNumber());
+    if (line.step >= 0)
+        Q_EMIT killPointPicked(line.relay ? relayKillPointId(m_design, line.step) : killPointId(m_design, line.step));
+}
+
+void ReviewCode::changeEvent(QEvent *event)
+{
+    MarkedCode::changeEvent(event);
+    if (event->type() == QEvent::PaletteChange)
+        m_highlighter->setPalette(palette());
+}
+
+void ReviewCode::keyPressEvent(QKeyEvent *event)
+{
+    if (event->key() == Qt::Key_Return || event->key() == Qt::Key_Enter)
+        return pickCurrentLine();
+    MarkedCode::keyPressEvent(event);
+}
+
+void ReviewCode::mouseReleaseEvent(QMouseEvent *event)
+{
+    MarkedCode::mouseReleaseEvent(event);
+    if (event->button() == Qt::LeftButton && !textCursor().hasSelection())
+        pickCurrentLine();
+}
+
+} // namespace retrylab
