@@ -101,7 +101,7 @@ def survives_kill(server, line):
         server.relay()
         os._exit(0)
     if not os.WIFSIGNALED(os.wait()[1]):
-        raise RuntimeError(f"line {line} was not reached")
+        return None  # The first attempt does not reach this line.
     server.retry()
     return server.is_exactly_once()
 
@@ -131,7 +131,11 @@ def survives(review, fault, *arguments):
 
 
 def answers(review):
-    harmful = [place for line, place in review["places"].items() if not survives(review, survives_kill, int(line))]
+    outcomes = {place: set() for place in review["places"].values()}
+    for line, place in review["places"].items():
+        outcomes[place] |= {survives(review, survives_kill, int(line))} - {None}
+    assert all(len(own) == 1 for own in outcomes.values()), (review["code"], outcomes)
+    harmful = [place for place, own in outcomes.items() if False in own]
     words = {True: "survives", False: "fails"}
     return {"kill": ",".join(sorted(harmful)) or "survives",
             "reused_id": words[survives(review, survives_reused_id)],

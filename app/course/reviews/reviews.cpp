@@ -7,6 +7,7 @@
 #include "support/i18n/language.h"
 
 #include <QFile>
+#include <QRegularExpression>
 
 #include <algorithm>
 
@@ -18,12 +19,7 @@ constexpr int kReviewCount = 60;
 /// Among the three on the core path, each fault has both answers, and a relay does harm.
 constexpr std::array kCoreReviewSeeds{761U, 20U, 1089U};
 
-constexpr const char *kReviewPreamble = R"code(
-SCHEMA = """
-PRAGMA journal_mode=@journal@;
-@tables@
-"""
-[memory]memory = {}
+constexpr const char *kReviewSetup = R"code(
 
 def connect(path):
     db = sqlite3.connect(path, isolation_level=None)
@@ -31,6 +27,11 @@ def connect(path):
     db.execute("PRAGMA synchronous=@synchronous@")
     return db
 
+[memory]memory = {}
+SCHEMA = """
+PRAGMA journal_mode=@journal@;
+@tables@
+"""
 )code";
 
 /// Its title has %1 for the review's number.
@@ -76,6 +77,19 @@ QList<Lesson> makeReviewLessons()
     return reviews;
 }
 
+/// A step can have several statements. It takes effect with the one that writes, or else with the first.
+qsizetype lastLineBeforeEffect(const QList<CodeLine> &code, const CodeLine &ofStep)
+{
+    static const QRegularExpression write(QStringLiteral("INSERT|UPDATE|RESERVE"));
+    const auto isOfStep = [&ofStep](const CodeLine &line) { return line.step == ofStep.step && line.relay == ofStep.relay; };
+    auto effect = std::ranges::find_if(code, [&](const CodeLine &line) { return isOfStep(line) && line.text.contains(write); });
+    if (effect == code.end())
+        effect = std::ranges::find_if(code, isOfStep);
+    const qsizetype line = effect - code.begin();
+    const bool isContinued = code.value(line + 1).text.trimmed().startsWith(u'(');
+    return isContinued ? line + 1 : line;
+}
+
 QString reviewedPlaceText(const Design &design, const QString &killPoint)
 {
     if (const auto gap = relayKillPointFromId(design, killPoint))
@@ -108,14 +122,25 @@ QList<CodeLine> reviewedCode(const Lesson &review)
     code.set("journal", journalWord(handler.file.journal));
     code.set("synchronous", synchronousWord(handler.file.synchronous));
     QList<CodeLine> lines;
-    for (const QString &line : code.filled(kReviewPreamble).join(u'\n').split(u'\n'))
-        lines.append({line});
     for (const CodeLine &line : serverCode(handler.design, CodeLanguage::Python)) {
         const bool isSecondBlank = line.text.isEmpty() && lines.constLast().text.isEmpty();
         if (!isSecondBlank && !line.text.startsWith(u'#'))
             lines << line;
     }
+    for (const QString &line : code.filled(kReviewSetup).join(u'\n').split(u'\n'))
+        lines.append({line});
     return lines;
+}
+
+QString killPointBeforeLine(const Design &design, const QList<CodeLine> &code, qsizetype line)
+{
+    if (code.value(line).text.isEmpty())
+        return {};
+    for (; line < code.size(); ++line) {
+        if (code[line].step >= 0 && line <= lastLineBeforeEffect(code, code[line]))
+            return code[line].relay ? relayKillPointId(design, code[line].step) : killPointId(design, code[line].step);
+    }
+    return {};
 }
 
 QString reviewAssumptions(const Lesson &review)

@@ -17,6 +17,8 @@ const Experiment &reviewedExperiment(const Lesson &review);
 
 /// The handler in Python, with its schema, pragmas and helpers, and without comments.
 QList<CodeLine> reviewedCode(const Lesson &review);
+/// The ID of the kill point that has the same outcome as a kill just before this line. Empty outside the handler and the relay.
+QString killPointBeforeLine(const Design &design, const QList<CodeLine> &code, qsizetype line);
 /// What the code does not say about clients, retention and services. Markdown, in the current language.
 QString reviewAssumptions(const Lesson &review);
 /// An answer or a result, in the current language.

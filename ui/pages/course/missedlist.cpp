@@ -13,6 +13,7 @@ MissedList::MissedList() : m_title(new SectionTitle)
 {
     setObjectName(QStringLiteral("missed"));
     m_title->setWordWrap(true);
+    m_title->setFocusPolicy(Qt::TabFocus); // For screen readers. The links follow it.
     makeColumnLayout(*this)->addWidget(m_title);
     layout()->setSpacing(2);
 }
@@ -33,6 +34,7 @@ void MissedList::setProgress(const QList<Lesson> &lessons, const Progress &progr
         link->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed); // A teacher's title can be long.
         connect(link, &QToolButton::clicked, this, [this, id = lesson.id] { Q_EMIT retryRequested(id); });
         layout()->addWidget(link);
+        setTabOrder(m_links.isEmpty() ? m_title : m_links.constLast(), link);
         m_links << link;
     }
     m_title->setText(tr("Try again what you missed. Your first answers still count."));

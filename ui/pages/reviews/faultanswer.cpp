@@ -46,10 +46,12 @@ void FaultAnswer::showAnswer(const QString &question, const QString &answer, con
     m_play->setVisible(marking.has_value());
     if (!marking)
         return;
+    const bool isRight = marking->record.right;
+    const bool isOnlyPlaceWrong = answer != kReviewSurvives && marking->record.found != kReviewSurvives;
     QPalette ink;
-    ink.setColor(m_mark->foregroundRole(), marking->isRight ? colorsOf(palette()).good : colorsOf(palette()).bad);
+    ink.setColor(m_mark->foregroundRole(), isRight ? colorsOf(palette()).good : colorsOf(palette()).bad);
     m_mark->setPalette(ink);
-    m_mark->setText(marking->isRight ? tr("✓ Correct") : tr("✗ Wrong"));
+    m_mark->setText(isRight ? tr("✓ Correct") : isOnlyPlaceWrong ? tr("✗ Wrong line") : tr("✗ Wrong"));
     m_play->setText(tr("Play"));
     m_play->setAccessibleName(QStringLiteral("%1: %2. %3").arg(m_title->text(), m_mark->text(), m_play->text()));
     m_play->setChecked(marking->isPlaying);

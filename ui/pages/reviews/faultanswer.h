@@ -1,5 +1,6 @@
 #pragma once
 
+#include "course/lessons/answerrecord.h"
 #include "guarantees/guarantee.h"
 
 #include <QWidget>
@@ -18,7 +19,7 @@ class FaultAnswer : public QWidget
 public:
     struct Marking
     {
-        bool isRight = false;
+        AnswerRecord record;
         bool isPlaying = false;
     };
 

@@ -37,9 +37,8 @@ void ReviewCode::markMoment(const Moment &moment)
 
 void ReviewCode::pickCurrentLine()
 {
-    const CodeLine line = m_lines.value(textCursor().blockNumber());
-    if (line.step >= 0)
-        Q_EMIT killPointPicked(line.relay ? relayKillPointId(m_design, line.step) : killPointId(m_design, line.step));
+    if (const QString id = killPointBeforeLine(m_design, m_lines, textCursor().blockNumber()); !id.isEmpty())
+        Q_EMIT killPointPicked(id);
 }
 
 void ReviewCode::changeEvent(QEvent *event)

@@ -7,7 +7,7 @@ namespace retrylab {
 
 class PythonHighlighter;
 
-/// The handler under review. A click on a step, or Enter, picks the kill point before it.
+/// The handler under review. A click on a line, or Enter, picks the kill point before it.
 class ReviewCode : public MarkedCode
 {
     Q_OBJECT

@@ -249,7 +249,7 @@ void ReviewPage::refresh()
     for (const FaultClass fault : kFaultClasses) {
         std::optional<FaultAnswer::Marking> marking;
         if (const auto record = recordOf(fault))
-            marking = {record->right, m_play && m_play->fault == fault};
+            marking = {*record, m_play && m_play->fault == fault};
         const QString question = prose.questions.value(faultClassId(fault)).text.trimmed();
         m_answers[qsizetype(fault)]->showAnswer(question, answerTo(fault), marking);
     }

@@ -34,14 +34,9 @@ class TestReviewKeys : public QObject, WindowTest
         const Design &design = reviewedExperiment(review).design;
         const QList<CodeLine> code = reviewedCode(review);
         QJsonObject places;
-        QSet<QString> seen;
         for (int line = 0; line < code.size(); ++line) {
-            if (code[line].step < 0)
-                continue;
-            const QString id = code[line].relay ? relayKillPointId(design, code[line].step) : killPointId(design, code[line].step);
-            if (!seen.contains(id))
+            if (const QString id = killPointBeforeLine(design, code, line); !id.isEmpty())
                 places[QString::number(line + 1)] = id;
-            seen.insert(id);
         }
         return {{"code", textOfCode(code)},
                 {"deduplicates", reviewAssumptions(review).contains("deduplicates by `message_id`")},

@@ -106,8 +106,7 @@ private Q_SLOTS:
         const qsizetype start = run.position();
         QTRY_VERIFY(run.position() > start || start == run.eventCount());
         find<QSlider>("reviewRewind")->setValue(int(run.eventCount()));
-        QVERIFY(code().extraSelections().constFirst().cursor.selectedText().contains("SELECT IFNULL(MAX(id)") ||
-                code().extraSelections().constFirst().cursor.selectedText().contains("INSERT INTO requests"));
+        QVERIFY(code().extraSelections().constFirst().cursor.selectedText().contains("INSERT INTO requests"));
         picture("played");
         QCOMPARE(m_window->size(), QSize(960, 540));
 
