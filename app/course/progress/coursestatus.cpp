@@ -27,6 +27,13 @@ int missedAnswers(const Lesson &lesson, const Progress &progress)
     }));
 }
 
+QString anotherReview(const Progress &progress, const QString &current)
+{
+    const QStringList ids = builtInCourse().furtherReviews();
+    const auto open = std::ranges::find_if(ids, [&progress](const QString &id) { return progress.lessons.value(id).isEmpty(); });
+    return open == ids.end() ? ids[(ids.indexOf(current) + 1) % ids.size()] : *open;
+}
+
 bool hasFinishedPredecessors(const QString &id, const QList<Lesson> &lessons, const Progress &progress)
 {
     const auto isFinished = [&](const QString &replaced) {

@@ -12,6 +12,9 @@ bool isLessonFinished(const Lesson &lesson, const Progress &progress);
 /// How many of its predictions were wrong when they were last answered.
 int missedAnswers(const Lesson &lesson, const Progress &progress);
 
+/// The ID of the first further code review without answers. Once all have some, it is the one after `current`.
+QString anotherReview(const Progress &progress, const QString &current);
+
 /// Whether the learner has finished all the lessons that this one has replaced on the core path.
 bool hasFinishedPredecessors(const QString &id, const QList<Lesson> &lessons, const Progress &progress);
 

@@ -118,7 +118,10 @@ LessonsView::LessonsView(const QString &workerProgram, const QString &progressFi
     connect(m_milestone, &MilestonePage::manualRequested, this, &LessonsView::manualRequested);
     connect(m_milestone, &MilestonePage::counterexampleChosen, this, &PageView::counterexampleRequested);
     connect(m_milestone, &MilestonePage::itemRequested, this, &LessonsView::openItem);
-    connect(m_missed, &MissedList::retryRequested, this, &LessonsView::retryMissed);
+    connect(m_missed, &MissedList::retryRequested, this, [this](const QString &id) {
+        openUnanswered(id);
+        m_isRetry = true;
+    });
     connect(m_milestone, &MilestonePage::practiceRequested, this, [this] {
         m_list->openPractice(progress());
         enterItem();
@@ -132,8 +135,11 @@ LessonsView::LessonsView(const QString &workerProgram, const QString &progressFi
             m_session.run(runs);
         });
     });
-    connect(m_page, &LessonPage::entered, this, &LessonsView::saveDraft);
-    connect(m_page, &LessonPage::worked, this, &LessonsView::addActivity);
+    connect(m_page, &LessonPage::entered, this,
+            [this](const Question &question, const AnswerDraft &draft) { m_store.enter(m_page->lesson()->id, question, draft); });
+    connect(m_page, &LessonPage::worked, this, [this](const Question &question, const TaskActivity &more) {
+        m_store.addActivity(m_page->lesson()->id, question.id, more);
+    });
     connect(m_page, &LessonPage::cancelRequested, this, [this] {
         m_session.cancel();
         m_page->setRunning(false);
@@ -331,7 +337,8 @@ void LessonsView::showReview(const std::shared_ptr<const Lesson> &review)
         m_content->layout()->addWidget(m_review);
         connect(m_review, &ReviewPage::marked, this, &LessonsView::updateScores);
         connect(m_review, &ReviewPage::nextRequested, this, &LessonsView::openNext);
-        connect(m_review, &ReviewPage::anotherRequested, this, &LessonsView::openAnotherReview);
+        connect(m_review, &ReviewPage::anotherRequested, this,
+                [this] { openUnanswered(anotherReview(progress(), CourseList::idOf(m_list->currentItem()))); });
         connect(m_review, &ReviewPage::widened, m_columns->widget(0), &QWidget::setHidden);
     }
     m_review->setReview(review);
@@ -343,16 +350,11 @@ bool LessonsView::showsReview() const
     return m_review && !m_review->isHidden();
 }
 
-/// The first that has no answers. Once all have, they are started over in turn.
-void LessonsView::openAnotherReview()
+void LessonsView::openUnanswered(const QString &id)
 {
-    const QStringList ids = builtInCourse().furtherReviews();
-    const auto open = std::ranges::find_if(ids, [this](const QString &id) { return progress().lessons.value(id).isEmpty(); });
-    if (open != ids.end())
-        return openItem(*open);
-    const QString next = ids[(ids.indexOf(CourseList::idOf(m_list->currentItem())) + 1) % ids.size()];
-    startOver(next);
-    openItem(next);
+    if (!progress().lessons.value(id).isEmpty()) // Otherwise it may have drafts.
+        startOver(id);
+    openItem(id);
 }
 
 void LessonsView::startOver(const QString &id)
@@ -360,14 +362,6 @@ void LessonsView::startOver(const QString &id)
     m_store.edit({[id](Progress &saved) { saved.startOver(id); }, {}, false});
     m_found.remove(id);
     updateScores();
-}
-
-void LessonsView::retryMissed(const QString &id)
-{
-    if (!progress().lessons.value(id).isEmpty()) // Otherwise it has been started over, and may have drafts.
-        startOver(id);
-    openItem(id);
-    m_isRetry = true;
 }
 
 CodingPanel &LessonsView::coding()
@@ -495,11 +489,11 @@ void LessonsView::makePuzzle()
 {
     m_puzzle = new PuzzleView(m_workerProgram);
     m_content->layout()->addWidget(m_puzzle);
-    connect(m_puzzle, &PuzzleView::worked, this, &LessonsView::addActivity);
-    connect(m_puzzle, &PuzzleView::entered, this, &LessonsView::saveDraft);
+    connect(m_puzzle, &PuzzleView::worked, m_page, &LessonPage::worked);
+    connect(m_puzzle, &PuzzleView::entered, m_page, &LessonPage::entered);
     connect(m_puzzle, &PuzzleView::replayRequested, this, &LessonsView::replayRequested);
     connect(m_puzzle, &PuzzleView::solved, this, [this](const Question &question, const AnswerRecord &record) {
-        keepBest(*m_page->lesson(), question, record);
+        m_store.keepBest(*m_page->lesson(), question, record);
         updateScores();
     });
     connect(m_puzzle, &PuzzleView::nextRequested, this, [this] {
@@ -508,20 +502,6 @@ void LessonsView::makePuzzle()
         reloadLesson();
         m_page->focusText();
     });
-}
-
-void LessonsView::saveDraft(const Question &question, const AnswerDraft &draft)
-{
-    const QString id = m_page->lesson()->id;
-    m_store.edit({[id, question, draft](Progress &saved) { saved.enter(id, question, draft); }, id + u'/' + question.id, false});
-}
-
-void LessonsView::addActivity(const Question &question, const TaskActivity &more)
-{
-    const auto add = [id = m_page->lesson()->id, name = question.id, more](Progress &saved) {
-        saved.addActivity(id, name, more);
-    };
-    m_store.edit({add, {}, false});
 }
 
 void LessonsView::reloadLesson()
@@ -617,15 +597,15 @@ void LessonsView::takeFindings(const Findings &findings, const std::optional<Err
         const auto found = foundFor(question, findings);
         if (question.isTask()) {
             if (found)
-                addActivity(question, {.attempts = 1});
+                m_store.addActivity(id, question.id, {.attempts = 1});
             if (found && isRight(question, answer, *found))
-                keepBest(*m_page->lesson(), question, {answer, *found, true, box->hintsSeen(), QDateTime::currentDateTimeUtc()});
+                m_store.keepBest(*m_page->lesson(), question, {answer, *found, true, box->hintsSeen(), QDateTime::currentDateTimeUtc()});
             continue;
         }
         if (question.isGraded() ? found.has_value() : !answer.isEmpty()) {
             const AnswerRecord record{answer, found.value_or(QString()), found && isRight(question, answer, *found),
                                       box->hintsSeen(), QDateTime::currentDateTimeUtc()};
-            m_store.edit({[id, name = question.id, record](Progress &saved) { saved.note(id, name, record); }, {}, false});
+            m_store.note(id, question.id, record);
         }
     }
     showFindings(findings);
@@ -645,15 +625,6 @@ void LessonsView::showFindings(const Findings &findings)
     m_page->setFindings(findings);
     m_stage->setFindings(m_runs, findings);
     showPickedKill(*m_page, *m_stage);
-}
-
-void LessonsView::keepBest(const Lesson &lesson, const Question &question, const AnswerRecord &record)
-{
-    const auto keep = [lesson, question, record](Progress &saved) {
-        if (isBetter(lesson, question, record, saved.lessons.value(lesson.id).value(question.id)))
-            saved.improve(lesson.id, question.id, record);
-    };
-    m_store.edit({keep, {}, false});
 }
 
 void LessonsView::forgetProgress()

@@ -86,9 +86,8 @@ private:
     void showLesson(const QString &id, bool keepsFocusedAnswer = false);
     void hideLesson();
     void showReview(const std::shared_ptr<const Lesson> &review);
-    void openAnotherReview();
+    void openUnanswered(const QString &id);
     void startOver(const QString &id);
-    void retryMissed(const QString &id);
     bool showsReview() const;
     CodingPanel &coding();
     void showStage(const QString &id);
@@ -101,13 +100,10 @@ private:
     void startPreview(const Lesson &lesson, const Question &task);
     void showPuzzle(const Question *question);
     void makePuzzle();
-    void saveDraft(const Question &question, const AnswerDraft &draft);
-    void addActivity(const Question &question, const TaskActivity &more);
     void reloadLesson();
     void openNext();
     void takeFindings(const Findings &findings, const std::optional<Error> &error);
     void showFindings(const Findings &findings);
-    void keepBest(const Lesson &lesson, const Question &question, const AnswerRecord &record);
     void takeExternalChanges(const Progress &before);
     const Progress &progress() const { return m_store.progress(); }
     void updateZoom();

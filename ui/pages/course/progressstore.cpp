@@ -1,5 +1,6 @@
 #include "pages/course/progressstore.h"
 
+#include "course/lessons/tasks.h"
 #include "course/progress/progressmerge.h"
 
 #include <utility>
@@ -29,6 +30,30 @@ void ProgressStore::edit(const ProgressEdit &change)
 Progress ProgressStore::unsavedLessons() const
 {
     return hasUnsavedEdits() ? changedLessons(m_progress, m_saved) : Progress();
+}
+
+void ProgressStore::enter(const QString &lesson, const Question &question, const AnswerDraft &draft)
+{
+    edit({[=](Progress &saved) { saved.enter(lesson, question, draft); }, lesson + u'/' + question.id, false});
+}
+
+void ProgressStore::note(const QString &lesson, const QString &question, const AnswerRecord &record)
+{
+    edit({[=](Progress &saved) { saved.note(lesson, question, record); }, {}, false});
+}
+
+void ProgressStore::addActivity(const QString &lesson, const QString &question, const TaskActivity &more)
+{
+    edit({[=](Progress &saved) { saved.addActivity(lesson, question, more); }, {}, false});
+}
+
+void ProgressStore::keepBest(const Lesson &lesson, const Question &question, const AnswerRecord &record)
+{
+    const auto keep = [lesson, question, record](Progress &saved) {
+        if (isBetter(lesson, question, record, saved.lessons.value(lesson.id).value(question.id)))
+            saved.improve(lesson.id, question.id, record);
+    };
+    edit({keep, {}, false});
 }
 
 void ProgressStore::refresh(const std::function<void()> &done)

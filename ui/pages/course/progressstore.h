@@ -21,6 +21,12 @@ public:
 
     const Progress &progress() const { return m_progress; }
     void edit(const ProgressEdit &change);
+    /// These are edits with the Progress function of the same name.
+    void enter(const QString &lesson, const Question &question, const AnswerDraft &draft);
+    void note(const QString &lesson, const QString &question, const AnswerRecord &record);
+    void addActivity(const QString &lesson, const QString &question, const TaskActivity &more);
+    /// Stores a task's solution, unless the stored one is as good.
+    void keepBest(const Lesson &lesson, const Question &question, const AnswerRecord &record);
     /// Reads what other windows have saved, then calls `done`, even after an error.
     void refresh(const std::function<void()> &done = [] {});
     /// Includes edits that are still being saved.

@@ -129,10 +129,7 @@ bool ReviewPage::lacksKillPoint() const
 
 void ReviewPage::enter(FaultClass fault, const QString &answer)
 {
-    const Question question = m_review->questions[qsizetype(fault)];
-    const AnswerDraft draft{answer, 0, QDateTime::currentDateTimeUtc()};
-    const QString id = m_review->id;
-    m_store.edit({[id, question, draft](Progress &saved) { saved.enter(id, question, draft); }, id + u'/' + question.id, false});
+    m_store.enter(m_review->id, m_review->questions[qsizetype(fault)], {answer, 0, QDateTime::currentDateTimeUtc()});
     m_awaitsKey = false;
     refresh();
 }
@@ -181,6 +178,7 @@ void ReviewPage::markAnswers()
         if (!record.right)
             (record.found == kReviewSurvives ? falseAlarms : missed) << fault;
     }
+    // One edit, so that a crash saves all five or none.
     const auto note = [id = m_review->id, records](Progress &saved) {
         for (const auto &[question, record] : records.asKeyValueRange())
             saved.note(id, question, record);
@@ -264,7 +262,8 @@ void ReviewPage::refresh()
     m_another->setVisible(isMarked() && m_review->id == builtInCourse().coreItems().constLast().id);
     m_skip->setText(tr("Skip"));
     m_skip->setVisible(!isMarked());
-    m_primary->setText(!isMarked() ? tr("Check my answers") : isFurtherReview(*m_review) ? m_another->text() : tr("Next"));
+    const QString onward = isFurtherReview(*m_review) ? m_another->text() : tr("Next");
+    m_primary->setText(isMarked() ? onward : tr("Check my answers"));
     fitHeight();
 }
 
