@@ -13,14 +13,17 @@ import re
 import psycopg
 from flask import Flask, Response, abort, request
 from psycopg.rows import TupleRow
-from werkzeug.exceptions import HTTPException, InternalServerError, ServiceUnavailable
+from werkzeug.exceptions import ClientDisconnected, HTTPException, InternalServerError, ServiceUnavailable
 
 DATABASE_URL = os.environ.get("DATABASE_URL", "")  # If empty, PGHOST, PGDATABASE and so on apply.
 DOCUMENTATION = "https://datatracker.ietf.org/doc/draft-ietf-httpapi-idempotency-key-header/"
 QUOTED_KEY = re.compile(r'"([ !#-\[\]-~]|\\["\\]){1,255}"')  # A Structured Field string (RFC 8941).
 MAX_BODY = 10_000
+INCOMPLETE = "The body did not arrive completely. Retry with the same key."
 # SQLSTATE prefixes: lost connection, failover, deadlock, lack of resources, timeouts, shutdown and I/O errors.
 TEMPORARY = ("08", "25006", "25P03", "25P04", "40", "53", "55P03", "57", "58")
+# psycopg gives a failed connection no SQLSTATE, so only the message shows that the login was refused.
+REFUSED_LOGIN = re.compile(r"authentication failed|no password|pg_hba.conf|not permitted|permission denied|does not exist")
 SCHEMA = """
 CREATE TABLE IF NOT EXISTS jobs (id bigint GENERATED ALWAYS AS IDENTITY PRIMARY KEY, payload text NOT NULL);
 CREATE TABLE IF NOT EXISTS requests (scope text, rid text, fingerprint text NOT NULL, status integer, body text,
@@ -60,10 +63,21 @@ def submit() -> Response:
             if not is_same_request:
                 abort(422, "This Idempotency-Key was already used with a different body.")
         else:
-            status, result = create_job(db, payload)
-            body = json.dumps(result) + "\n"
+            status, body = run_job(db, payload)
             db.execute("UPDATE requests SET status = %s, body = %s WHERE scope = %s AND rid = %s", (status, body, scope, rid))
+            db.execute("SET CONSTRAINTS ALL IMMEDIATE")  # Run deferred triggers now: statement_timeout does not cover COMMIT.
     return Response(body, status, mimetype="application/json")  # Reply only after the commit.
+
+
+def run_job(db: psycopg.Connection[TupleRow], payload: str) -> tuple[int, str]:
+    """Returns the reply to store."""
+    with db.transaction():  # A savepoint. A failure undoes the job's writes and any caught SQL error, but keeps the claim.
+        status, result = create_job(db, payload)
+        if status >= 400:
+            raise psycopg.Rollback()
+    if status in (408, 409, 429) or status >= 500:
+        abort(500, f"create_job returned {status}, which asks for a retry and cannot be stored. Use a final status, such as 410.")
+    return status, json.dumps(result) + "\n"
 
 
 def find_or_claim(db: psycopg.Connection[TupleRow], scope: str, rid: str, fingerprint: str) -> TupleRow | None:
@@ -80,15 +94,20 @@ def find_or_claim(db: psycopg.Connection[TupleRow], scope: str, rid: str, finger
         except psycopg.errors.LockNotAvailable:
             abort(409, "A request with this Idempotency-Key is still in progress.")
         if inserted.rowcount == 1:
-            db.execute("SET LOCAL lock_timeout = '5s'")  # The job and its COMMIT may wait longer than a claim.
+            db.execute("SET LOCAL lock_timeout = '5s'")  # The job may wait longer than a claim.
             return None
     abort(503, "The record of this Idempotency-Key keeps changing. Retry with the same key.")
 
 
 def read_payload() -> str:
-    request.stream = io.BytesIO(request.stream.read(MAX_BODY + 1))  # Limits the read, even without a Content-Length.
+    try:
+        request.stream = io.BytesIO(request.stream.read(MAX_BODY + 1))  # Limits the read, even without a Content-Length.
+    except (ClientDisconnected, OSError, ValueError):
+        abort(408, INCOMPLETE)
     if len(request.get_data()) > MAX_BODY:  # get_data() caches the body, so hooks can read it too.
         abort(413, f"Send a body of at most {MAX_BODY} bytes.")
+    if len(request.get_data()) < (request.content_length or 0):  # gunicorn does not check this.
+        abort(408, INCOMPLETE)
     try:
         payload = json.loads(request.get_data())["payload"]
     except (ValueError, KeyError, TypeError, RecursionError):
@@ -104,7 +123,7 @@ def problem(error: HTTPException) -> Response:
     body = json.dumps({"title": error.name, "detail": error.description}) + "\n"
     response = Response(body, error.code, error.get_headers(), mimetype="application/problem+json")
     response.headers["Link"] = f'<{DOCUMENTATION}>; rel="describedby"'
-    if error.code in (409, 503):
+    if error.code in (408, 409, 503):
         response.headers["Retry-After"] = "1"  # Seconds. The client retries with the same key and body.
     return response
 
@@ -112,7 +131,8 @@ def problem(error: HTTPException) -> Response:
 @app.errorhandler(psycopg.Error)
 def database_error(error: psycopg.Error) -> Response:
     app.logger.error("Database error", exc_info=error)
-    if error.sqlstate.startswith(TEMPORARY) if error.sqlstate else isinstance(error, psycopg.OperationalError):
+    is_unreachable = isinstance(error, psycopg.OperationalError) and not REFUSED_LOGIN.search(str(error))
+    if error.sqlstate.startswith(TEMPORARY) if error.sqlstate else is_unreachable:
         return problem(ServiceUnavailable("Temporary database error. The job may or may not exist. Retry with the same key."))
     return problem(InternalServerError("Database error. Do not retry until the service is fixed; then use the same key."))
 

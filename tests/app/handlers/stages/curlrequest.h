@@ -13,6 +13,11 @@ struct HttpReply
     QString headers;
     QString body;
 
+    static HttpReply of(const QString &text)
+    {
+        return {text.section(u' ', 1, 1).toInt(), text.section("\r\n\r\n", 0, 0), text.section("\r\n\r\n", 1)};
+    }
+
     QString header(const QString &name) const { return headers.section("\r\n" + name + ": ", 1).section("\r\n", 0, 0); }
     /// For example: 201 {"job": 1}
     QString summary() const { return QString::number(status) + u' ' + body.trimmed(); }
@@ -44,8 +49,7 @@ public:
     HttpReply reply()
     {
         m_curl.waitForFinished(waitLimitMs());
-        const QString text = QString::fromUtf8(m_curl.readAllStandardOutput());
-        return {text.section(u' ', 1, 1).toInt(), text.section("\r\n\r\n", 0, 0), text.section("\r\n\r\n", 1)};
+        return HttpReply::of(QString::fromUtf8(m_curl.readAllStandardOutput()));
     }
 
 private:

@@ -70,7 +70,7 @@ private Q_SLOTS:
             QVERIFY2(example.contains(QString("SET LOCAL %1 = '%2s'").arg(limit, seconds)), limit);
             QVERIFY2(guide.contains(QString("| `%1`, %2 s |").arg(limit, seconds)), limit);
         }
-        for (const QString &status : words("201 400 409 413 422 500 503"))
+        for (const QString &status : words("201 400 408 409 413 422 500 503"))
             QVERIFY2(guide.contains(QRegularExpression("\n\\| [\\d, ]*" + status)), qPrintable(status));
     }
 
@@ -79,12 +79,13 @@ private Q_SLOTS:
         QTest::addColumn<QStringList>("deadlineAndReplies");
         QTest::addColumn<QString>("attemptsAndResult");
         QTest::newRow("backoff") << words("30 drop cut 429 502 504 201") << "0 0.1 0.3 0.7 1.5 3.1 -> 201";
+        QTest::newRow("incomplete body") << words("30 408=1 201") << "0 1.1 -> 201";
         QTest::newRow("Retry-After") << words("30 409=1 503=7 201") << "0 1.1 8.3 -> 201";
         QTest::newRow("a date") << QStringList{"30", "503=Thu, 01 Jan 1970 00:00:09 GMT", "201"} << "0 9.1 -> 201";
         QTest::newRow("invalid Retry-After") << words("30 503=soon 503=-5 201") << "0 0.1 0.3 -> 201";
         QTest::newRow("deadline") << words("20 503") << "0 0.1 0.3 0.7 1.5 3.1 6.3 11.3 16.3 -> gave up at 16.3";
         QTest::newRow("Retry-After beyond the deadline") << words("30 503=60 201") << "0 -> gave up at 0";
-        for (const char *status : {"400", "402", "422", "500"})
+        for (const char *status : {"400", "402", "410", "422", "500"})
             QTest::newRow(status) << QStringList{"30", status, "201"} << QString("0 -> ") + status;
     }
     void clientRetries()

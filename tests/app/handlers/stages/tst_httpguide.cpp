@@ -91,7 +91,8 @@ class TestHttpGuide : public QObject
     }
 
     /// The guide's pg_sleep(4) prefers this function, which takes an integer, to PostgreSQL's own. It waits while the file "hold"
-    /// exists. The wait is deferred to the COMMIT, to which the example's statement_timeout does not apply.
+    /// exists. The wait is deferred to the COMMIT, to which the example's statement_timeout does not apply. The example runs
+    /// deferred triggers before that, so the first one defers a second.
     void replaceSleep()
     {
         QVERIFY(QFile::setPermissions(m_folder.path(), QFile::permissions(m_folder.path()) | QFile::ExeOther));
@@ -102,7 +103,13 @@ CREATE FUNCTION hold() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN
     WHILE (pg_stat_file('%1', true)).size IS NOT NULL LOOP PERFORM pg_catalog.pg_sleep(0.02); END LOOP;
     RETURN NULL;
 END $$;
-CREATE CONSTRAINT TRIGGER hold AFTER INSERT ON sleeps INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION hold();
+CREATE FUNCTION defer() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN
+    SET CONSTRAINTS hold DEFERRED;
+    UPDATE sleeps SET seconds = seconds WHERE ctid = NEW.ctid;
+    RETURN NULL;
+END $$;
+CREATE CONSTRAINT TRIGGER defer AFTER INSERT ON sleeps INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION defer();
+CREATE CONSTRAINT TRIGGER hold AFTER UPDATE ON sleeps INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION hold();
 SQL
 )")
                         .arg(m_folder.filePath("hold")));

@@ -6,6 +6,7 @@
 #include <QJsonDocument>
 #include <QJsonObject>
 #include <QRegularExpression>
+#include <QUrl>
 
 #include <list>
 #include <sys/wait.h>
@@ -26,7 +27,7 @@ class TestHttpServer : public QObject
     QProcess m_server;
     QProcess m_gate; ///< A session that holds the lock for which a paused request waits.
     QString m_example, m_url;
-    QString m_patient; ///< The example without its five-second limits, for tests that pause a request.
+    QString m_patient; ///< The example without its five-second limits, for tests that pause a request. Its COMMIT can pause too.
     const QStringList m_gunicorn = words("-m gunicorn --workers 4 --bind 127.0.0.1:0 server:app");
 
     void launch(const QString &code, const QStringList &arguments, const QString &database)
@@ -76,6 +77,17 @@ class TestHttpServer : public QObject
 
     HttpReply post(const QStringList &headers, const QByteArray &body) const { return CurlRequest(m_url, headers, body).reply(); }
     HttpReply post() const { return post(m_headers, m_body); }
+    /// Sends the usual headers and then `rest`, and closes the sending side of the connection.
+    HttpReply postCutOff(const QString &rest) const
+    {
+        const QString script = "import socket, sys\n"
+                               "peer = socket.create_connection(('127.0.0.1', int(sys.argv[1])))\n"
+                               "peer.sendall(sys.argv[2].encode())\n"
+                               "peer.shutdown(socket.SHUT_WR)\n"
+                               "sys.stdout.buffer.write(peer.makefile('rb').read())";
+        const QString request = "POST /jobs HTTP/1.1\r\nHost: 127.0.0.1\r\n" + m_headers.join("\r\n") + "\r\n" + rest;
+        return HttpReply::of(runProgram(testPython(), {"-c", script, QString::number(QUrl(m_url).port()), request}).out);
+    }
     int jobs() const { return m_database.query("SELECT count(*) FROM jobs").toInt(); }
     int sessions(const QString &condition = "true") const
     {
@@ -132,7 +144,7 @@ class TestHttpServer : public QObject
         QCOMPARE(reply.status, status);
         QCOMPARE(reply.header("Content-Type"), "application/problem+json");
         QVERIFY(reply.header("Link").endsWith("rel=\"describedby\""));
-        QCOMPARE(reply.header("Retry-After"), status == 409 || status == 503 ? "1" : "");
+        QCOMPARE(reply.header("Retry-After"), status == 408 || status == 409 || status == 503 ? "1" : "");
         QVERIFY2(QJsonDocument::fromJson(reply.body.toUtf8()).object()["detail"].toString().contains(detail),
                  qPrintable(reply.body));
     }
@@ -149,7 +161,7 @@ private Q_SLOTS:
         QVERIFY2(!QStandardPaths::findExecutable("curl").isEmpty(), "curl is not installed; run sh tests/run.sh --postgresql");
         QCOMPARE(retrylabRun({"new", "http", m_folder.filePath("server.py")}).code, 0);
         m_example = QString::fromUtf8(bytesOfFile(m_folder.filePath("server.py")));
-        m_patient = QString(m_example).replace("'5s'", "'1h'");
+        m_patient = QString(m_example).replace("'5s'", "'1h'").replace("SET CONSTRAINTS ALL IMMEDIATE", "SELECT");
         m_server.setWorkingDirectory(m_folder.path());
         m_server.setProcessChannelMode(QProcess::MergedChannels);
         m_server.setStandardOutputFile(m_folder.filePath("log"));
@@ -170,6 +182,7 @@ private Q_SLOTS:
         QVERIFY(QTest::qWaitFor([this] { return sessions() == 0; }, waitLimitMs()));
         m_database.query("DROP SCHEMA public CASCADE; CREATE SCHEMA public; ALTER ROLE test RESET ALL");
         m_database.query("DROP DATABASE IF EXISTS other");
+        m_database.query("DROP ROLE IF EXISTS service");
         m_url.clear();
     }
 
@@ -226,6 +239,29 @@ private Q_SLOTS:
         verifyProblem(post(chunked, m_body.leftJustified(10001)), 413, "at most");
         QCOMPARE(post(m_headers, QByteArray(R"({"payload": "보고서\n"})").leftJustified(10000)).summary(), m_firstJob);
         QCOMPARE(post(chunked, QByteArray(R"({"payload": "보고서\n"})").leftJustified(10000)).summary(), m_firstJob);
+    }
+
+    void incompleteBodyIsRetriedAndUsesNoKey_data()
+    {
+        QTest::addColumn<QStringList>("arguments");
+        QTest::newRow("Flask") << QStringList{"server.py"};
+        QTest::newRow("gunicorn") << m_gunicorn;
+    }
+    void incompleteBodyIsRetriedAndUsesNoKey()
+    {
+        QFETCH(QStringList, arguments);
+        startServer(m_example, arguments);
+        const QString body = m_body + '\n', size = QString::number(body.size(), 16);
+        QStringList requests{"Transfer-Encoding: chunked\r\n\r\n" + size + "\r\n" + body + "\r\n"}; // No last chunk.
+        for (const QString &part : {QString(), body.first(9), body.chopped(1)}) {
+            requests << QString("Content-Length: %1\r\n\r\n").arg(body.size()) + part
+                     << "Transfer-Encoding: chunked\r\n\r\n" + size + "\r\n" + part;
+        }
+        for (const QString &request : requests) {
+            verifyProblem(postCutOff(request), 408, "Retry with the same key");
+            QVERIFY2(!QTest::currentTestFailed(), qPrintable(request));
+        }
+        QCOMPARE(post(m_headers, body.toUtf8()).summary(), m_firstJob);
     }
 
     void copyGets409WhileTheFirstIsInProgress()
@@ -399,6 +435,14 @@ private Q_SLOTS:
         QCOMPARE(jobs(), 0);
     }
 
+    void slowDeferredTriggerLosesItsClaim()
+    {
+        startServer(QString(m_example).replace("statement_timeout = '5s'", "statement_timeout = '1s'"));
+        pauseAfter("INSERT ON jobs", "DEFERRED");
+        verifyProblem(post(), 503, "Retry with the same key");
+        QCOMPARE(m_database.query("SELECT payload FROM jobs UNION SELECT rid FROM requests"), "");
+    }
+
     void newKeyDuringCreateIndexIsNoConflict()
     {
         startServer(m_patient);
@@ -517,6 +561,59 @@ psycopg.Connection.execute = interfere)")
         QCOMPARE(post().summary(), R"(402 "declined")");
         QCOMPARE(post().summary(), R"(402 "declined")");
         QCOMPARE(post({m_headers[0], "Idempotency-Key: \"k2\""}, m_body).summary(), "201 {}");
+    }
+
+    void refusedLoginGets500_data()
+    {
+        QTest::addColumn<QString>("change");
+        QTest::addColumn<int>("status");
+        QTest::newRow("another password") << "ALTER ROLE service PASSWORD 'new'" << 500;
+        QTest::newRow("no login") << "ALTER ROLE service NOLOGIN" << 500;
+        QTest::newRow("no privilege") << "REVOKE CONNECT ON DATABASE other FROM PUBLIC, service" << 500;
+        QTest::newRow("no database") << "DROP DATABASE other" << 500;
+        QTest::newRow("too many connections") << "ALTER ROLE service CONNECTION LIMIT 0" << 503;
+    }
+    void refusedLoginGets500()
+    {
+        QFETCH(QString, change);
+        QFETCH(int, status);
+        createDatabase("UTF8");
+        m_database.query("CREATE ROLE service LOGIN PASSWORD 'old'; ALTER DATABASE other OWNER TO service");
+        startServer(edited("autocommit=True", "autocommit=True, user='service', password='old'"), {"server.py"}, "other");
+        QCOMPARE(post().summary(), m_firstJob);
+        m_database.query(change);
+        verifyProblem(post(), status, status == 500 ? "Do not retry" : "Retry with the same key");
+    }
+
+    void caughtSqlErrorIsStoredWithoutTheJobsWrites()
+    {
+        m_database.query("CREATE TABLE stock (items integer CHECK (items >= 0)); INSERT INTO stock VALUES (0)");
+        startServer(withCode(R"(
+insert_job = create_job
+def create_job(db, payload):
+    reply = insert_job(db, payload)
+    if payload == "declined":
+        return 402, "declined"
+    try:
+        db.execute("UPDATE stock SET items = items - 1")
+    except psycopg.errors.CheckViolation:
+        return 410, "sold out"
+    return reply)"));
+        QCOMPARE(post().summary(), R"(410 "sold out")");
+        m_database.query("UPDATE stock SET items = 1");
+        QCOMPARE(post().summary(), R"(410 "sold out")");
+        QCOMPARE(post({m_headers[0], "Idempotency-Key: \"k2\""}, R"({"payload": "declined"})").status, 402);
+        QCOMPARE(jobs(), 0);
+        QCOMPARE(post({m_headers[0], "Idempotency-Key: \"k3\""}, m_body).status, 201);
+        QCOMPARE(jobs(), 1);
+    }
+
+    void statusThatAsksForARetryIsNotStored()
+    {
+        startServer(edited("return 201,", "return int(payload),"));
+        for (const QString &status : words("408 409 429 500 502 503 504"))
+            verifyProblem(post(m_headers, R"({"payload": ")" + status.toUtf8() + R"("})"), 500, "returned " + status);
+        QCOMPARE(m_database.query("SELECT payload FROM jobs UNION SELECT rid FROM requests"), "");
     }
 
     void sqlAsciiDatabaseReplays_data()
