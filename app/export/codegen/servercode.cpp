@@ -1,6 +1,7 @@
 #include "export/codegen/servercode.h"
 
 #include "export/codegen/codetemplate.h"
+#include "support/i18n/contexts.h"
 
 #include <algorithm>
 
@@ -391,9 +392,14 @@ QList<CodeLine> durabilityCode(const Experiment &experiment, CodeLanguage langua
         return {};
     const QString pragma = language == CodeLanguage::Python ? QStringLiteral("db.execute(\"PRAGMA %1=%2\")")
                                                             : QStringLiteral("db.exec(\"PRAGMA %1=%2\");");
-    return {{pragma.arg(u"journal_mode", journalWord(file.journal))},
-            {pragma.arg(u"synchronous", synchronousWord(file.synchronous))},
-            {}};
+    QList<CodeLine> lines{{pragma.arg(u"journal_mode", journalWord(file.journal))},
+                          {pragma.arg(u"synchronous", synchronousWord(file.synchronous))},
+                          {}};
+    if (file.journal == Journal::Wal) { // Of two connections that switch at once, one fails despite its busy timeout.
+        const QString marker = language == CodeLanguage::Python ? QStringLiteral("# ") : QStringLiteral("// ");
+        lines.prepend({marker + CodeText::tr("Switch to WAL once, before any worker starts.")});
+    }
+    return lines;
 }
 
 } // namespace retrylab

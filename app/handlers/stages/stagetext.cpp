@@ -117,7 +117,8 @@ StageText powerCutStage()
          Stages::tr(
              "`PRAGMA synchronous` controls fsync, and must be set before the transaction begins. With the default, "
              "`FULL`, the deleted journal can reappear and roll back the last commit. On Linux, `EXTRA` syncs the directory "
-             "after the deletion, which prevents that. With `PRAGMA journal_mode=WAL`, `FULL` is enough."),
+             "after the deletion, which prevents that. In WAL mode, `FULL` is enough, but `PRAGMA journal_mode=WAL` may "
+             "fail without waiting for a lock, and must then be retried."),
          Stages::tr("Change the line that sets `synchronous=OFF`, and keep its indentation:")},
         QStringLiteral(R"py(    db.execute("PRAGMA synchronous=EXTRA"))py")};
 }

@@ -67,6 +67,10 @@ private Q_SLOTS:
         extra.file.synchronous = Synchronous::Extra;
         m_window->view().setExperiment(extra);
         QVERIFY(find<MarkedCode>("code")->toPlainText().contains("PRAGMA synchronous=EXTRA"));
+        QVERIFY(!find<MarkedCode>("code")->toPlainText().contains("WAL"));
+        extra.file.journal = Journal::Wal;
+        m_window->view().setExperiment(extra);
+        QVERIFY(find<MarkedCode>("code")->toPlainText().startsWith("# Switch to WAL once"));
     }
 
     void theKilledLineStaysInViewWhenThePanelShrinks()
