@@ -6,6 +6,7 @@ import services
 def submit(path, scope, rid, payload):
     db = sqlite3.connect(
         path, timeout=10, isolation_level=None)
+    db.execute("PRAGMA synchronous=EXTRA")
     try:
         db.execute("BEGIN IMMEDIATE")
         old = db.execute(

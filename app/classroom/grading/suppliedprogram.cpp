@@ -31,7 +31,7 @@ QString templateText(const QString &name)
 
 SuppliedProgram suppliedProgramIn(const QByteArray &code, const Assignment &assignment)
 {
-    // The examples of earlier versions lack this setting.
+    // The examples and starters of earlier versions lack this setting.
     static const QRegularExpression durabilitySetting(uR"((?:[\w.]+\(["'])?PRAGMA synchronous=EXTRA(?:["']\))?;?)"_s);
     const QString text = readableText(code);
     if (text.isEmpty())
@@ -39,7 +39,9 @@ SuppliedProgram suppliedProgramIn(const QByteArray &code, const Assignment &assi
     const auto equals = [&text](const QString &supplied, const QString &suffix) {
         return withoutCommentsAndLayout(text, suffix) == withoutCommentsAndLayout(supplied, suffix);
     };
-    if (isStarterCode(text, assignment) || equals(templateText(assignment.starter), u"py"_s))
+    const QString starter = templateText(assignment.starter);
+    if (isStarterCode(text, assignment) || equals(starter, u"py"_s) ||
+        equals(QString(starter).remove(durabilitySetting), u"py"_s))
         return SuppliedProgram::Starter;
     for (const QString &language : assignment.service ? QStringList() : programLanguages()) {
         const QString suffix = programSuffix(language), example = templateText(u"submit."_s + suffix);

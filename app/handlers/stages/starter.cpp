@@ -41,6 +41,9 @@ def submit(path, scope, rid, payload):
 print(submit(*sys.argv[1:]))
 )py";
 
+/// The outbox and payment starters of version 1.3 lack it.
+constexpr QStringView kNewDurabilityLine = u"    db.execute(\"PRAGMA synchronous=EXTRA\")\n";
+
 QString afterDocstring(const QString &code)
 {
     return code.startsWith(u"\"\"\"") ? code.section(u"\"\"\"\n"_s, 1) : code;
@@ -129,9 +132,9 @@ QString starterCode(const Assignment &assignment)
 
 bool isStarterCode(const QString &text, const Assignment &assignment)
 {
-    const QString body = afterDocstring(text);
-    return withAutocommitComment(body, {}, {}) == withAutocommitComment(starterBody(assignment), {}, {}) ||
-           body == kPreviousStarterBody;
+    const QString body = withAutocommitComment(afterDocstring(text), {}, {});
+    const QString starter = withAutocommitComment(starterBody(assignment), {}, {});
+    return body == starter || body == kPreviousStarterBody || body == QString(starter).remove(kNewDurabilityLine.toString());
 }
 
 Result<QStringList> writeStarter(const Assignment &assignment, const QString &path)
