@@ -3,6 +3,7 @@
 #include "pages/classroom/nameencodingdialog.h"
 #include "pages/classroom/savebeforeclosing.h"
 #include "pages/classroom/savequeue.h"
+#include "pages/coding/editor/solutiondialog.h"
 #include "pages/coding/editor/versiondialog.h"
 #include "pages/lab/bars/playbackbar.h"
 #include "pages/lab/settings/targetbutton.h"
@@ -216,6 +217,7 @@ private Q_SLOTS:
             figures << m_folder->filePath(QStringLiteral("lecture-%1-effect-first-record-later-answer.pdf").arg(slide));
         inspectDialogs([&] { (new ReplaceQuestion(figures, figures, m_window.get()))->open(); });
         inspectDialogs([this] { (new VersionDialog({{.bytes = "pass"}}, "pass", true, m_window.get()))->open(); });
+        inspectDialogs([this] { (new SolutionDialog("pass", ProgramStage::Replay, m_window.get()))->open(); });
 
         writeClassFolder(m_folder->path(), {{"notes.csv", "x"}, {"recovery/1/progress.json", "{"}});
         inspectDialogs([this] { m_window->startRecovery({m_folder->filePath("recovery")}); });

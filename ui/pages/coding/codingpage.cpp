@@ -3,10 +3,12 @@
 #include "handlers/assignments/assignments.h"
 #include "handlers/report/survivedhistory.h"
 #include "handlers/sandbox/confinement.h"
+#include "handlers/stages/modelsolution.h"
 #include "handlers/stages/stagetext.h"
 #include "handlers/tracing/pythonfinder.h"
 #include "pages/coding/chipbutton.h"
 #include "pages/coding/editor/codeeditor.h"
+#include "pages/coding/editor/solutiondialog.h"
 #include "pages/coding/codingbanner.h"
 #include "pages/coding/commandbar.h"
 #include "pages/coding/coursepane.h"
@@ -70,9 +72,10 @@ struct CodingPage::State
 CodingPage::CodingPage(QWidget *parent)
     : QWidget(parent), m_state(std::make_unique<State>()), m_runner(new TestRunner), m_banner(new CodingBanner),
       m_cancel(m_banner->addButton("cancelTest")), m_lookAgain(m_banner->addButton("lookForPython")),
-      m_hint(m_banner->addButton("codingHint")), m_next(m_banner->addButton("codingNext")),
-      m_course(new ChipButton("backToCourse", ChipButton::Look::Plain)), m_stages(new StageBar), m_command(new CommandBar),
-      m_sources(new QStackedWidget), m_ownSource(new SourcePane), m_report(new ReportTabs), m_status(new ElidedLabel)
+      m_hint(m_banner->addButton("codingHint")), m_solution(m_banner->addButton("showSolution")),
+      m_next(m_banner->addButton("codingNext")), m_course(new ChipButton("backToCourse", ChipButton::Look::Plain)),
+      m_stages(new StageBar), m_command(new CommandBar), m_sources(new QStackedWidget), m_ownSource(new SourcePane),
+      m_report(new ReportTabs), m_status(new ElidedLabel)
 {
     m_runner->setParent(this);
     for (const Assignment *one : assignments()) {
@@ -139,6 +142,10 @@ void CodingPage::connectParts()
     connect(&m_report->tryPane(), &TryPane::requested, this, [this] { m_report->showTab(ReportTabs::Tab::Try); });
     connect(&m_report->result(), &ResultPane::marksChanged, this, &CodingPage::showMarks);
     connect(m_hint, &QPushButton::clicked, this, &CodingPage::showHint);
+    connect(m_solution, &QPushButton::clicked, this, [this] {
+        if (const auto stage = m_state->stage)
+            (new SolutionDialog(courseSource().editor().code(), *stage, this))->open();
+    });
     connect(m_next, &QPushButton::clicked, this, [this] {
         if (const auto stage = m_state->stage)
             Q_EMIT nextRequested(*stage);
@@ -568,6 +575,8 @@ void CodingPage::refreshBanner()
     CodingBanner::offer(*m_cancel, isTesting(), tr("Cancel"));
     CodingBanner::offer(*m_lookAgain, isIdle && state.lacksPython(), tr("Look again"));
     CodingBanner::offer(*m_hint, isIdle && hasHint && !(state.test && hasPassed), tr("Hint"));
+    CodingBanner::offer(*m_solution, isIdle && hasPassed && mayShowSolution(*state.stage, state.passed),
+                        SolutionDialog::tr("Model solution"));
     CodingBanner::offer(*m_next, isIdle && (hasPassed || state.lacksPython()), hasPassed ? tr("Next") : tr("Skip for now"));
     if (hadFocus && !m_banner->isAncestorOf(QApplication::focusWidget())) // Its button was hidden.
         setFocus();

@@ -98,7 +98,7 @@ private:
     std::unique_ptr<State> m_state;
     TestRunner *m_runner;
     CodingBanner *m_banner;
-    QPushButton *m_cancel, *m_lookAgain, *m_hint, *m_next;
+    QPushButton *m_cancel, *m_lookAgain, *m_hint, *m_solution, *m_next;
     ChipButton *m_course;
     StageBar *m_stages;
     CommandBar *m_command;
