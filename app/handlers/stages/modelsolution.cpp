@@ -5,6 +5,7 @@
 #include "handlers/stages/starter.h"
 
 #include <QCoreApplication>
+#include <QRegularExpression>
 
 #include <algorithm>
 
@@ -21,7 +22,7 @@ struct SolutionText
 
 struct SolutionComment
 {
-    QString code; ///< The comment goes above the first line that contains this.
+    QString code; ///< The comment goes above the first statement that contains this.
     QString text;
 };
 
@@ -115,6 +116,15 @@ QList<SolutionComment> solutionComments(ProgramStage stage)
     return {};
 }
 
+void addSolutionComment(QString &code, const SolutionComment &comment)
+{
+    // The statement may begin with a call on the line above.
+    const QRegularExpression statement(uR"((?m)^( *)(?:.*\(\n)?.*)"_s + QRegularExpression::escape(comment.code));
+    const QRegularExpressionMatch match = statement.match(code);
+    Q_ASSERT(match.hasMatch());
+    code.insert(match.capturedStart(), match.captured(1) + u"# "_s + comment.text + u'\n');
+}
+
 } // namespace
 
 QString hintedCode(ProgramStage stage)
@@ -127,13 +137,11 @@ QString hintedCode(ProgramStage stage)
 
 QString modelSolution(ProgramStage stage)
 {
-    QString code = hintedCode(stage);
+    // After the repair, this is harmless, but it would still hide the next mistake.
+    QString code = hintedCode(stage).replace(u"OR IGNORE INTO requests"_s, u"INTO requests"_s);
     for (const ProgramStage solved : stagesSolvedWith(stage)) {
-        for (const SolutionComment &comment : solutionComments(solved)) {
-            const qsizetype start = startOfLineWith(code, comment.code);
-            const auto indent = std::find_if_not(code.cbegin() + start, code.cend(), [](QChar c) { return c.isSpace(); });
-            code.insert(start, QString(indent - code.cbegin() - start, u' ') + u"# "_s + comment.text + u'\n');
-        }
+        for (const SolutionComment &comment : solutionComments(solved))
+            addSolutionComment(code, comment);
     }
     return code;
 }

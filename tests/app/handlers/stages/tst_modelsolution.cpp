@@ -69,7 +69,7 @@ private Q_SLOTS:
             QString korean = modelSolution(stage);
             QVERIFY(commentsOf(korean).size() > commentsOf(hintedCode(stage)).size());
             QCOMPARE(commentsOf(korean).filter(hangul), commentsOf(korean));
-            QVERIFY(!english.contains(hangul));
+            QVERIFY(!english.contains(hangul) && !english.contains(QRegularExpression("\\(\n *#"))); // Never inside a call.
             QCOMPARE(korean.remove(prose), english.remove(prose));
         }
     }
