@@ -48,7 +48,7 @@ void insertAbove(QString &code, const QString &text, const QString &lines)
 QString takeCodeLines(QString &code, const QString &first, const QString &end)
 {
     const qsizetype start = startOfLineWith(code, first), length = startOfLineWith(code.sliced(start), end);
-    const QString lines = code.sliced(start, length);
+    QString lines = code.sliced(start, length);
     code.remove(start, length);
     return lines;
 }
