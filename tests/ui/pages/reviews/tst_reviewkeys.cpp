@@ -106,7 +106,6 @@ private Q_SLOTS:
                     differences << reviews[i].id + ": the run of " + faultClassId(fault);
             }
         }
-        for (const QString &d : differences) qInfo() << d; // TEMP
         QCOMPARE(differences.join('\n'), "");
     }
 
@@ -119,7 +118,6 @@ private Q_SLOTS:
     FULL_ONLY void noFaultHasNearlyAlwaysTheSameAnswer()
     {
         const QList<qsizetype> percents = survivorsAmong(reviewLessons());
-        qInfo() << percents; // TEMP
         for (const qsizetype percent : percents.first(kFaultClasses.size()))
             QVERIFY2(percent >= 25 && percent <= 75, qPrintable(QString::number(percent)));
         QVERIFY(percents.constLast() >= 5);
