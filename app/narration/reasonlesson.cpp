@@ -89,7 +89,7 @@ QString lessonFor(const RunReason &reason, const Moment &now)
     case RunReason::Kind::PayloadConflict:
     case RunReason::Kind::RetryRejected: return u"02-other-payload"_s;
     case RunReason::Kind::GaveUp:
-    case RunReason::Kind::RetriesWithoutCrash: return u"20b-backoff-and-jitter"_s;
+    case RunReason::Kind::RetriesWithoutCrash: return u"81-retry-storm"_s;
     default: break;
     }
     // A cause that cannot be stated, because another fault might do the same, still points to the right lesson.

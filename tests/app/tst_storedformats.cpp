@@ -378,6 +378,7 @@ private Q_SLOTS:
         QCOMPARE(errorOf(lesson), "");
         QCOMPARE(lesson->level, raw["level"].toInt());
         QCOMPARE(lesson->picture.has_value(), raw.contains("picture"));
+        QCOMPARE(lesson->summaryRun, raw["summaryRun"].toString());
         QCOMPARE(lesson->claims.size(), raw["claims"].toArray().size());
         for (const QJsonValue run : raw["runs"].toArray())
             QVERIFY(lesson->run(run["id"].toString()));

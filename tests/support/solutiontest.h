@@ -22,8 +22,8 @@ inline QString editedSolution(ProgramStage stage, const QStringList &edits)
 /// Edits that move the payment's call back to where the starter has it, followed by `more`.
 inline QStringList chargingUnderLock(const QStringList &more = {})
 {
-    const QString call = stageText(ProgramStage::Payment).code + u'\n', insert = "(scope, rid, payload, job))\n";
-    return QStringList{call, "", insert, insert + call} + more;
+    const QString insert = "(scope, rid, payload, job))\n";
+    return QStringList{kChargeCall, "", insert, insert + kChargeCall} + more;
 }
 
 /// Runs the check with this ID, and one history of each of its prerequisites.

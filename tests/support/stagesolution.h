@@ -37,7 +37,25 @@ inline QString codeAfterHints(int stages)
     return lines.join(u'\n');
 }
 
-/// The starter of an assignment with a single stage, after following its hints.
+/// The payment starter after following its hints.
+inline QString paymentAfterHints()
+{
+    return starterCode(paymentAssignment())
+        .remove("        services.charge(scope, payload)\n")
+        .replace("def submit", stageText(ProgramStage::Payment).code + "\n\n\ndef submit")
+        .replace("            return f\"REPLAY", "            pay(db, scope, rid, payload, old[1])\n            return f\"REPLAY")
+        .replace("        return f\"NEW", "        pay(db, scope, rid, payload, job)\n        return f\"NEW");
+}
+
+inline const QString kChargeCall = R"py(        try:
+            services.charge(
+                scope, payload, key=repr((scope, rid)))
+        except services.KeyConflict:
+            return "PAYLOAD_CONFLICT"
+)py";
+
+/// The starter of an assignment with a single stage, after following its hints. The payment instead makes kChargeCall first,
+/// which is also correct, and leaves every retry to the key.
 inline QString solutionOf(ProgramStage stage)
 {
     QString code = starterCode(assignmentOf(stage));
@@ -45,7 +63,7 @@ inline QString solutionOf(ProgramStage stage)
     if (stage == ProgramStage::Repair)
         return code.remove(hint).replace("    old = ", hint + "    old = ");
     if (stage == ProgramStage::Payment)
-        return code.remove("        services.charge(scope, payload)\n").replace(begin, hint + begin);
+        return code.remove("        services.charge(scope, payload)\n").replace(begin, kChargeCall + begin);
     if (stage == ProgramStage::Client)
         return "import random\nimport time\n" + code.left(code.indexOf("    for _ in")) + hint;
     return code

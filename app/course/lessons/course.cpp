@@ -40,10 +40,8 @@ QList<CoursePart> readCourseCore(const QJsonArray &json, int firstSittingParts)
     QList<CoursePart> parts;
     for (const CourseText &text : readCourseTexts(QStringLiteral("core-"), json.size())) {
         QList<CourseItem> items;
-        for (const QJsonValue item : json[parts.size()].toArray()) {
-            items.append({item[u"id"].toString(), item[u"minutes"].toInt(), item[u"replaces"].toVariant().toStringList(),
-                          item[u"wasOptional"].toBool()});
-        }
+        for (const QJsonValue item : json[parts.size()].toArray())
+            items.append({item[u"id"].toString(), item[u"minutes"].toInt(), item[u"replaces"].toVariant().toStringList()});
         parts.append({items, text, parts.size() < firstSittingParts ? 1 : 2});
     }
     return parts;
@@ -74,7 +72,7 @@ Course readCourse()
         stages.append({stage[u"id"].toString(), stage[u"assignment"].toString(), stage[u"number"].toInt(), text});
     }
     return {readCourseCore(json[u"core"].toArray(), json[u"firstSittingParts"].toInt()), stages,
-            readCourseUnits(json[u"units"].toArray()), json[u"chapterExercises"].toVariant().toStringList(),
+            readCourseUnits(json[u"units"].toArray()), json[u"wasOptional"].toVariant().toStringList(),
             readCourseTexts(QStringLiteral("recap-"), 1).constFirst()};
 }
 

@@ -25,9 +25,9 @@ struct CourseItem
 {
     QString id;
     int minutes = 0; ///< An estimate.
-    /// The lessons that were in its place in version 1.1. They are optional now, and finishing them all finishes this item.
+    /// The lessons that were in its place in an earlier version. They are optional now, and finishing them all finishes this
+    /// item.
     QStringList replaces = {};
-    bool wasOptional = false; ///< In an earlier version.
 };
 
 /// A part of the core path. Its text states what the part shows.
@@ -63,8 +63,8 @@ struct Course
     QList<CoursePart> core;
     QList<CourseStage> stages;
     QList<CourseUnit> units;
-    QStringList chapterExercises; ///< The IDs of the textbook chapter's exercises, in its order.
-    CourseText sittingRecap;      ///< Ends the first sitting, as the summary ends the second.
+    QStringList wasOptional; ///< The IDs of the lessons that joined the core path after they had been optional.
+    CourseText sittingRecap; ///< Ends the first sitting, as the summary ends the second.
 
     /// Without the recap and the summary.
     QList<CourseItem> coreItems() const;

@@ -34,6 +34,8 @@ constexpr std::array kFacts{
     FactRow{u"refused", FactKind::Number, Source::Moment},
     FactRow{u"backoff", FactKind::Number, Source::Events},
     FactRow{u"burst", FactKind::Number, Source::Events},
+    FactRow{u"retries", FactKind::Number, Source::Events},
+    FactRow{u"abandoned", FactKind::Number, Source::Events},
     FactRow{u"schedules", FactKind::Number, Source::Schedules},
     FactRow{u"bad", FactKind::Number, Source::Schedules},
     FactRow{u"busy", FactKind::Number, Source::Schedules},
@@ -89,13 +91,18 @@ qint64 longestBackoffMs(const QList<Event> &events)
     return longest;
 }
 
+bool isRetry(const Event &event)
+{
+    return event.kind == EventKind::RequestSent && event.tryNo > 1;
+}
+
 /// The most retries that were sent in the same millisecond of the lab clock.
 qint64 largestRetryBurst(const QList<Event> &events)
 {
     QHash<qint64, qint64> retries;
     qint64 largest = 0;
     for (const Event &event : events) {
-        if (event.kind == EventKind::RequestSent && event.tryNo > 1)
+        if (isRetry(event))
             largest = std::max(largest, ++retries[event.labMs]);
     }
     return largest;
@@ -206,6 +213,10 @@ std::optional<QString> factValue(const Findings &findings, const FactName &name)
     }
     if (row->source == Source::Events && finding->events.contains(name.moment)) {
         const QList<Event> events = finding->recording.events.mid(0, finding->events[name.moment]);
+        if (name.fact == u"retries")
+            return QString::number(std::ranges::count_if(events, isRetry));
+        if (name.fact == u"abandoned")
+            return QString::number(std::ranges::count(events, EventKind::ClientGaveUp, &Event::kind));
         return QString::number(name.fact == u"backoff" ? longestBackoffMs(events) : largestRetryBurst(events));
     }
     const auto moment = finding->moments.constFind(name.moment);
@@ -285,6 +296,10 @@ QString factText(const FactName &name)
         return LessonText::tr("longest backoff in ms");
     if (fact == u"burst")
         return LessonText::tr("simultaneous retries");
+    if (fact == u"retries")
+        return LessonText::tr("retries");
+    if (fact == u"abandoned")
+        return LessonText::tr("requests that a client gave up on");
     if (fact == u"schedules")
         return LessonText::tr("possible interleavings");
     if (fact == u"bad")

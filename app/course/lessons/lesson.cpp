@@ -44,6 +44,11 @@ QStringList LessonRun::titleParts() const
         parts << LessonText::tr("retry: %1").arg(experiment.retryDesign->title());
     if (experiment.keepSeconds)
         parts << LessonText::tr("records kept for %1").arg(durationText(*experiment.keepSeconds * 1000));
+    if (kind == Kind::Traffic) {
+        parts << (experiment.policy.backoffMs > 0 ? LessonText::tr("backoff from %1").arg(durationText(experiment.policy.backoffMs))
+                                                  : LessonText::tr("no backoff"))
+              << LessonText::tr("attempt limit: %1").arg(experiment.policy.tries);
+    }
     if (experiment.policy.jitter > 0)
         parts << LessonText::tr("with jitter");
     if (experiment.receiverRecognises)
@@ -64,7 +69,8 @@ QStringList LessonRun::moments() const
     switch (kind) {
     case Kind::Schedules: return {QStringLiteral("all"), QStringLiteral("shortest")};
     case Kind::PowerCut: return {QStringLiteral("cut")};
-    case Kind::Attack: return {QStringLiteral("end")};
+    case Kind::Attack:
+    case Kind::Traffic: return {QStringLiteral("end")};
     case Kind::Processes: break;
     }
     QStringList names;

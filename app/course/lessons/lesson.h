@@ -21,6 +21,7 @@ struct LessonRun
         Schedules, ///< Every order of the experiment's workers, all with the same request.
         PowerCut,  ///< What cuts of the power can leave of a few commits, with the experiment's file settings.
         Attack,    ///< A repaired server is attacked, until something breaks it.
+        Traffic,   ///< Each client sends its next request when it has finished the last one.
     };
     struct FollowUp
     {
@@ -131,6 +132,7 @@ struct Lesson
     QList<Condition> claims; ///< What the prose says in words, so that a run can check it. Never shown, never graded by.
     QMap<QString, Prose> prose; ///< By language.
     std::optional<CommitCut> picture; ///< Shown until the lesson has run.
+    QString summaryRun;               ///< The ID of the run that is shown beside the summary. May be empty.
 
     /// In this language, or in the one that there is.
     const Prose &proseIn(const QString &language) const;

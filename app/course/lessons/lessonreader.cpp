@@ -242,6 +242,9 @@ Result<Lesson> lessonFromTexts(const QString &folder, const QByteArray &json, co
     }
     if (lesson.runs.isEmpty())
         fields.refuse(u"runs", LessonText::tr("a lesson needs at least one run"));
+    lesson.summaryRun = fields.text(u"summaryRun");
+    if (!lesson.summaryRun.isEmpty() && !lesson.run(lesson.summaryRun))
+        fields.refuse(u"summaryRun", LessonText::tr("this lesson has no run named “%1”").arg(lesson.summaryRun.left(80)));
     for (const auto &[value, place] : fields.list(u"questions", kMostQuestions)) {
         const Question question = readQuestion(lesson, value, place, problems);
         if (std::any_of(lesson.questions.cbegin(), lesson.questions.cend(), [&](const Question &one) { return one.id == question.id; }))

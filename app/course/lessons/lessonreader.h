@@ -14,7 +14,7 @@ Result<Lesson> lessonFromTexts(const QString &folder, const QByteArray &json, co
 
 /// The newest lesson.json that can be read. 2 has "schedule" and "offer", 3 has "mistakes", 4 has "play" and "limit",
 /// 5 has a repair's "leaseSeconds". 7 has the verdict "reused-id".
-inline constexpr int kLessonFormat = 8;
+inline constexpr int kLessonFormat = 9;
 
 /// Lessons in the order of their folders' names, and what is wrong with the others.
 struct LessonShelf

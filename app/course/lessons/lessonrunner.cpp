@@ -53,7 +53,7 @@ void LessonRunner::startNext()
     const LessonRun &run = present();
     m_findings[run.id] = {};
     m_followUp = 0;
-    if (run.kind == LessonRun::Kind::Processes)
+    if (run.kind == LessonRun::Kind::Processes || run.kind == LessonRun::Kind::Traffic)
         return startProcesses(experimentToShow());
     if (run.kind == LessonRun::Kind::PowerCut) {
         LevelTableOptions options;

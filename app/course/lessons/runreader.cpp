@@ -5,6 +5,7 @@
 #include "support/i18n/contexts.h"
 
 #include <algorithm>
+#include <utility>
 
 namespace retrylab {
 
@@ -13,6 +14,7 @@ inline constexpr auto enumNames<LessonRun::Kind> = nameTable<LessonRun::Kind>({
     {LessonRun::Kind::Processes, u"processes"},
     {LessonRun::Kind::Schedules, u"schedules"},
     {LessonRun::Kind::PowerCut, u"power-cut"},
+    {LessonRun::Kind::Traffic, u"traffic"},
 });
 template<>
 inline constexpr auto enumNames<LessonRun::FollowUp::Kind> = nameTable<LessonRun::FollowUp::Kind>({
@@ -153,6 +155,10 @@ LessonRun readRun(const QJsonValue &value, const QString &place, JsonProblems &p
     if (run.kind == LessonRun::Kind::Schedules)
         run.experiment = raceOf(run.experiment,
                                 std::clamp(run.experiment.workers, limits::searchedWorkers.low, limits::searchedWorkers.high));
+    if (run.kind == LessonRun::Kind::Traffic) {
+        run.experiment.workload = ClientWorkload::Traffic;
+        run.experiment.trafficRequests = run.experiment.clients * std::exchange(run.experiment.requestsEach, 1);
+    }
     if (fields.has(u"schedule"))
         readSchedule(fields, run);
     const auto followUps = fields.list(u"then", kMaxFollowUps);

@@ -27,9 +27,9 @@ HandIn handInOf(const QList<Lesson> &lessons, const Progress &progress, const QS
         handIn.progress.lessons.insert(lesson.id, answers);
         handIn.sums.insert(lesson.id, lesson.sum);
     }
-    for (const CourseItem &item : builtInCourse().coreItems()) {
-        if (item.wasOptional && handIn.sums.contains(item.id))
-            handIn.promotedLessons.insert(item.id);
+    for (const QString &id : builtInCourse().wasOptional) {
+        if (handIn.sums.contains(id))
+            handIn.promotedLessons.insert(id);
     }
     return handIn;
 }

@@ -64,13 +64,15 @@ QStringList optionalLessonsOf(const HandIn &handIn)
     const QList<CourseItem> core = builtInCourse().coreItems();
     QStringList ids = builtInCourse().order().mid(core.size());
     for (const CourseItem &item : core) {
-        if (item.wasOptional && !handIn.promotedLessons.contains(item.id))
-            ids << item.id;
         const auto successor = firstAnswerTime(handIn.progress, item.id);
         for (const QString &replaced : item.replaces) {
             if (const auto time = firstAnswerTime(handIn.progress, replaced); time && (!successor || *time < *successor))
                 ids.removeOne(replaced);
         }
+    }
+    for (const QString &id : builtInCourse().wasOptional) {
+        if (!handIn.promotedLessons.contains(id) && !ids.contains(id))
+            ids << id;
     }
     return ids;
 }

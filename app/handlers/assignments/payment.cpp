@@ -85,7 +85,7 @@ const Assignment &paymentAssignment()
         .schema = handlerAssignment().schema,
         .service = Assignment::Service{QStringLiteral("charge"), QT_TRANSLATE_NOOP("Program", "payment service"),
                                        QT_TRANSLATE_NOOP("Program", "charge"), QStringLiteral("charges"),
-                                       QStringLiteral("49-charged-twice"),
+                                       QStringLiteral("82-when-to-charge"),
                                        QT_TRANSLATE_NOOP("Program",
                                                          "A client that stops retrying can still leave charges and jobs "
                                                          "unmatched. Only reconciliation finds those.")},

@@ -64,23 +64,31 @@ StageText paymentStageText()
         ServiceStages::tr("Charge exactly once for each request."),
         ServiceStages::tr("Every acknowledged request has exactly one charge."),
         {ServiceStages::tr(
-             "The starter charges inside its transaction. A crash before COMMIT rolls back the job but not the charge, "
-             "so the retry charges again. Change `submit()` so that this cannot happen."),
+             "The starter charges inside its transaction, so a crash before COMMIT makes the retry charge again. Follow the "
+             "design “payment with recovery points”: commit the job and its record, charge with a key, mark the job as paid, "
+             "and reply. You may add a table. Retries must end before the service forgets the key; this one never does."),
          ServiceStages::tr(
              "The test kills `submit()`, loses calls and replies, takes the service down, and runs two requests at once. "
              "Other requests may arrive before a retry, which can come up to a day later. You need not handle `Rejected`.")},
-        {ServiceStages::tr(
-             "After a rollback, your database remembers nothing. Only the payment service can recognise the retry."),
-         ServiceStages::tr(
-             "Derive the key from `scope` and `rid` alone. A random key or the job’s ID can differ in the retry. Let a "
-             "`Timeout` end the request without a reply, and turn a `KeyConflict` into `PAYLOAD_CONFLICT`."),
-         ServiceStages::tr("Remove the call, and put this before `BEGIN IMMEDIATE`, where it holds no lock. A replay then "
-                           "repeats the call, which is safe because this service never forgets a key:")},
-        QStringLiteral(R"py(        try:
-            services.charge(
-                scope, payload, key=repr((scope, rid)))
-        except services.KeyConflict:
-            return "PAYLOAD_CONFLICT")py"),
+        {ServiceStages::tr("A record no longer proves that the charge was made. A retry that finds an unpaid job must charge "
+                           "before it replies, and the service must recognise a repeated call."),
+         ServiceStages::tr("Derive the key from `scope` and `rid` alone. List the paid jobs in a table of your own. Let a "
+                           "`Timeout` end the request without a reply."),
+         ServiceStages::tr("Remove the call, and add this function. Call it just before you return `NEW`, and with `old[1]` as "
+                           "the job just before you return `REPLAY`:")},
+        QStringLiteral(R"py(def pay(db, scope, rid, payload, job):
+    db.execute(
+        "CREATE TABLE IF NOT EXISTS"
+        " paid(job INTEGER PRIMARY KEY)")
+    if db.execute(
+            "SELECT 1 FROM paid WHERE job=?",
+            (job,)).fetchall():
+        return
+    services.charge(
+        scope, payload, key=repr((scope, rid)))
+    db.execute(
+        "INSERT OR IGNORE INTO paid VALUES(?)",
+        (job,)))py"),
         {ServiceStages::tr("A request that got `NEW` or `REPLAY` has exactly one charge, even if an earlier attempt crashed. One "
                            "`scope` and `rid` never have more than one, even if no reply was given."),
          ServiceStages::tr("The same holds after a timeout. `submit()` may then end without a reply, by raising the exception. "

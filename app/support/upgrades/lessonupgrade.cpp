@@ -73,6 +73,7 @@ QJsonObject lessonForChecksum(QJsonObject lesson)
         needsFormat2 = needsFormat2 || run[u"schedule"].isString();
     lesson.remove(u"skill");
     lesson.remove(u"picture");
+    lesson.remove(u"summaryRun");
     lesson.insert(u"questions", questions);
     lesson.insert(u"format", needsFormat2 ? 2 : 1);
     return lesson;

@@ -50,12 +50,14 @@ private Q_SLOTS:
         QVERIFY(minutes <= 180 && course.minutesOf(1) <= 90 && course.minutesOf(2) <= 95);
         QCOMPARE(course.minutesOf(1) + course.minutesOf(2), minutes);
         QVERIFY(!ids.contains("47-too-late-to-ask"));
-        QCOMPARE(ids.value(ids.indexOf("client") - 1), "20b-backoff-and-jitter");
+        QCOMPARE(ids.value(ids.indexOf("client") - 1), "81-retry-storm");
+        QCOMPARE(ids.value(ids.indexOf("payment") - 1), "82-when-to-charge");
         QCOMPARE(ids.value(ids.indexOf("outbox") - 1), "14-outbox");
         QCOMPARE(ids.mid(ids.indexOf("power_cut") - 2, 2), (QStringList{"10-power-cut", "11-wal"}));
         for (const ProgramStage stage : programStages())
             stages << programStageId(stage);
-        for (const QStringList &required : {stages, course.chapterExercises}) {
+        const QStringList chapterExercises{"21-commit-then-cleared", "25-look-up-too-early", "26-where-to-send-the-mail"};
+        for (const QStringList &required : {stages, chapterExercises}) {
             QStringList found = ids;
             found.removeIf([&required](const QString &id) { return !required.contains(id); });
             QCOMPARE(found, required);
@@ -194,7 +196,7 @@ private Q_SLOTS:
         QVERIFY(markdown.contains("\n````python\n" + code + "````\n"));
         for (const QString &report : {html, markdown}) {
             qsizetype at = 0;
-            for (const char *text : {"Core path: 3 of 24 done", "Not done: A request and its retry;", "Stage 1: Replay (passed)",
+            for (const char *text : {"Core path: 3 of 23 done", "Not done: A request and its retry;", "Stage 1: Replay (passed)",
                                      "Stage 2: Conflict (not passed)", "Three jobs, one kill", "Optional practice: 2 of",
                                      "One kill, two jobs", "Killed a process once.", "A fast COMMIT", "Cut the power."}) {
                 at = report.indexOf(text, at);

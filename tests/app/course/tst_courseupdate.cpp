@@ -15,6 +15,7 @@ using namespace retrylab;
 
 /// Students of version 1.1 continue on today's core path. That version wrote the files in tests/data/core-path-1.1 from sample
 /// answers to its whole path, and to its optional lessons on backoff and the outbox. The expected totals are those it printed.
+/// Those in tests/data/core-path-1.3 were written with the course of 1.3, after the lessons on WAL and on recovery points.
 class TestCourseUpdate : public QObject
 {
     Q_OBJECT
@@ -37,6 +38,7 @@ class TestCourseUpdate : public QObject
         for (const Question &question : std::ranges::find(m_lessons, id, &Lesson::id)->questions)
             progress.note(id, question.id, {"0", "1", false, 0, m_later.addSecs(seconds)});
     }
+    bool isLesson(const QString &id) const { return std::ranges::count(m_lessons, id, &Lesson::id) > 0; }
     HandIn handIn(const Progress &progress) const { return handInOf(m_lessons, progress, "Fen", m_later); }
     Score scoreOf(const Progress &progress) const { return coreScore(m_lessons, handIn(progress)); }
     QStringList leftOf(const Progress &progress) const
@@ -51,7 +53,7 @@ private Q_SLOTS:
     void onlyTheNewLessonsAreLeft()
     {
         QCOMPARE(leftOf(everything()), QStringList{"11-wal"});
-        QCOMPARE(leftOf(formerPath()), (QStringList{"11-wal", m_backoff, m_outbox}));
+        QCOMPARE(leftOf(formerPath()), (QStringList{"11-wal", "81-retry-storm", m_outbox}));
         QCOMPARE(formerPath().passedStages().size(), 9);
         QCOMPARE(scoreOf(formerPath()), m_releasedScore);
     }
@@ -90,6 +92,32 @@ private Q_SLOTS:
         QCOMPARE(sheet.rows[0].mid(2, 4), (QVariantList{36, 20, "", 5}));
         QCOMPARE(sheet.rows[0].mid(8, 2), (QVariantList{30, 16}));
         QCOMPARE(sheet.rows[1].mid(8, 2), (QVariantList{9, 0}));
+    }
+
+    void aStudentOfVersion13KeepsTheTotalsAndAFinishedPath()
+    {
+        const QString folder = RETRYLAB_SOURCE_DIR "/tests/data/core-path-1.3/";
+        const QByteArray report = stored::read(folder + "hand-in.md");
+        const auto handedIn = readHandIn(report, {});
+        auto progress = Progress::load(folder + "progress.json");
+        QVERIFY(handedIn && progress);
+        for (const HandIn &one : {*handedIn, handIn(*progress)}) {
+            for (const QString &total : {coreScore(m_lessons, one).text(), passedStagesText(one.progress)})
+                QVERIFY2(QString::fromUtf8(report).contains(total), qPrintable(total));
+            QVERIFY(std::ranges::none_of(leftOf(one.progress), [this](const QString &id) { return isLesson(id); }));
+        }
+        const Score before = scoreOf(*progress);
+        answerWrongly(*progress, "81-retry-storm");
+        QCOMPARE(scoreOf(*progress), (Score{before.predictions + 2, before.rightPredictions, before.solvedTasks}));
+    }
+
+    void retentionAndJitterArePracticeAfterTheStorm()
+    {
+        Progress progress;
+        answerWrongly(progress, "81-retry-storm");
+        answerWrongly(progress, "12-retention", 60);
+        answerWrongly(progress, m_backoff, 60);
+        QCOMPARE(scoreOf(progress).predictions, 2);
     }
 
     void aHandInKeepsItsPromotedLessons()

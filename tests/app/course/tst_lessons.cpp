@@ -188,12 +188,14 @@ private Q_SLOTS:
         const auto changed = [](QByteArray from, const char *before, const char *after) { return from.replace(before, after); };
         json("no JSON", "{\"format\": 1,\n \"runs\": [}", "lesson.json, line 2, column ");
         json("no object", "[]", "lesson.json: expected an object");
-        json("newer", "{\"format\": 9, \"unheard\": 1}", "lesson.json requires a newer");
+        json("newer", "{\"format\": 10, \"unheard\": 1}", "lesson.json requires a newer");
         json("no format", "{}", "lesson.json, format: ");
         json("nothing to run", "{\"format\": 1}", "lesson.json, runs: ");
         json("mistyped field", changed(kJson, "\"kill\"", "\"kil\""), "lesson.json, runs[1]: unexpected field “kil”");
         json("no such kill point", changed(kJson, "before-commit", "before-lunch"), "lesson.json, runs[1].kill: “before-lunch”");
         json("no such design", changed(kJson, "\"kill\"", "\"design\": \"x\", \"kill\""), "lesson.json, runs[1].design: unknown design “x”");
+        json("no such summary run", changed(kJson, "\"runs\"", "\"summaryRun\": \"x\", \"runs\""), "lesson.json, summaryRun: this lesson has no run named “x”");
+        json("actions after traffic", changed(kJson, "\"kill\"", "\"kind\": \"traffic\", \"kill\""), "lesson.json, runs[1].then: ");
         json("a number as a name", changed(kJson, "\"main\"", "7"), "lesson.json, runs[1].id: ");
         json("a path as a name", changed(kJson, "\"id\": \"a\"", "\"id\": \"../a\""), "lesson.json, questions[1].id: expected a name");
         json("no such run", changed(kJson, "main.killed", "other.killed"), "lesson.json, questions[1].predict: this lesson has no run named “other”");

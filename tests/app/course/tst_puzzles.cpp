@@ -327,7 +327,6 @@ private Q_SLOTS:
         path.sort();
         all.sort();
         QCOMPARE(path, all);
-        QCOMPARE(builtInCourse().chapterExercises.size(), 3);
     }
 };
 

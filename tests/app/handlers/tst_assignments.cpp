@@ -71,7 +71,7 @@ class TestAssignments : public QObject
         const auto add = [](const char *name, const char *verdict, const QStringList &edits) {
             addMistake(ProgramStage::Payment, name, verdict, chargingUnderLock(edits));
         };
-        const QString key = "repr((scope, rid))", call = stageText(ProgramStage::Payment).code + u'\n';
+        const QString key = "repr((scope, rid))", call = kChargeCall;
         const QString commit = "        db.execute(\"COMMIT\")\n";
         add("a new key", "kill duplicate-effect", {key, "__import__('os').urandom(8).hex()"});
         add("the hour in the key", "kill duplicate-effect", {key, "(scope, rid, __import__('time').time() // 3600)"});
@@ -181,7 +181,9 @@ private Q_SLOTS:
     {
         QTest::addColumn<int>("stage");
         QTest::addColumn<QString>("code");
-        Sample sample = Sample::of({"outbox", "payment", "client", "client-decorrelated", "client-full-jitter", "client-linear"});
+        Sample sample = Sample::of({"outbox", "payment", "payment, after the hints", "client", "client-decorrelated",
+                                    "client-full-jitter", "client-linear"});
+        sample.newRow("payment, after the hints") << int(ProgramStage::Payment) << paymentAfterHints();
         for (const ProgramStage stage :
              {ProgramStage::Repair, ProgramStage::Outbox, ProgramStage::Payment, ProgramStage::Client}) {
             const QString id = programStageId(stage);
@@ -202,7 +204,7 @@ private Q_SLOTS:
         const ProgramReport report = testStage(code, ProgramStage(stage)).report;
         QVERIFY2(report.count(CheckResult::Status::Passed) == report.checks.size() && report.complete,
                  qPrintable(problemsOf(report)));
-        if (code == solutionOf(ProgramStage(stage))) // The hints lead to a pass without warnings.
+        if (code == solutionOf(ProgramStage(stage)) || code == paymentAfterHints()) // The hints lead to a pass without warnings.
             QCOMPARE(warningLines(report.warnings()), QStringList());
     }
 

@@ -18,7 +18,7 @@ class TestServiceKeys : public QObject
     /// `key` can use `log`, which has a letter for each earlier attempt: T for a timeout, and C for a crash.
     static QString paymentWithLog(const QString &key)
     {
-        return editedSolution(ProgramStage::Payment, {stageText(ProgramStage::Payment).code, R"py(
+        return editedSolution(ProgramStage::Payment, {kChargeCall.chopped(1), R"py(
         db.execute("CREATE TABLE IF NOT EXISTS attempts(request, outcome)")
         name = repr((scope, rid))
         log = "".join(row[0] for row in db.execute("SELECT outcome FROM attempts WHERE request=?", (name,)))

@@ -24,7 +24,8 @@ constexpr int kIdRole = Qt::UserRole;
 constexpr int kSectionRole = Qt::UserRole + 1;
 constexpr int kGroupIndexRole = Qt::UserRole + 2; ///< Of a core part or a unit.
 constexpr int kMinutesRole = Qt::UserRole + 3;    ///< Only core items have an estimate.
-constexpr int kIndent = 10;                       ///< Room for a group's arrow. Lessons are indented twice as far.
+constexpr int kIndent = 10;                       ///< For each level; it has room for a group's arrow.
+constexpr int kRowPadding = 6;
 
 /// Matches the style's layout, in which a line with a fallback font is taller.
 int wrappedHeight(const QString &text, const QFont &font, int width)
@@ -41,6 +42,14 @@ int wrappedHeight(const QString &text, const QFont &font, int width)
     }
     layout.endLayout();
     return int(std::ceil(height));
+}
+
+QList<QTreeWidgetItem *> groupsOf(const QTreeWidgetItem *item)
+{
+    QList<QTreeWidgetItem *> groups;
+    for (QTreeWidgetItem *group = item ? item->parent() : nullptr; group; group = group->parent())
+        groups << group;
+    return groups;
 }
 
 } // namespace
@@ -91,9 +100,9 @@ QString CourseList::idOf(const QTreeWidgetItem *item)
     return item ? item->data(0, kIdRole).toString() : QString();
 }
 
-QTreeWidgetItem *CourseList::addGroup(Section section, int index)
+QTreeWidgetItem *CourseList::addGroup(Section section, int index, QTreeWidgetItem *parent)
 {
-    auto *group = new QTreeWidgetItem(this);
+    auto *group = new QTreeWidgetItem(parent ? parent : invisibleRootItem());
     group->setData(0, kSectionRole, int(section));
     group->setData(0, kGroupIndexRole, index);
     group->setFlags(Qt::ItemIsEnabled);
@@ -141,9 +150,9 @@ void CourseList::addCourse(const QList<Lesson> &lessons)
             addItem(group, item.id)->setData(0, kMinutesRole, item.minutes);
     }
     addMilestone(Section::Summary, kCourseSummaryId);
-    addGroup(Section::PracticeHeading);
+    QTreeWidgetItem *practice = addGroup(Section::PracticeHeading);
     for (int unit = 0; unit < course.units.size(); ++unit) {
-        QTreeWidgetItem *group = addGroup(Section::Practice, unit);
+        QTreeWidgetItem *group = addGroup(Section::Practice, unit, practice);
         for (const QString &id : course.practiceOf(course.units[unit]))
             addItem(group, id);
         addLesson(group, course.units[unit].recap);
@@ -209,12 +218,12 @@ void CourseList::openPractice(const Progress &progress)
     moveTo(first);
 }
 
-/// Collapses the group that is left behind.
+/// Collapses the groups that are left behind.
 void CourseList::moveTo(QTreeWidgetItem *item)
 {
-    QTreeWidgetItem *group = currentItem() ? currentItem()->parent() : nullptr;
-    if (group && item && group != item->parent())
-        group->setExpanded(false);
+    const QList<QTreeWidgetItem *> entered = groupsOf(item);
+    for (QTreeWidgetItem *group : groupsOf(currentItem()))
+        group->setExpanded(entered.contains(group));
     setCurrentItem(item);
 }
 
@@ -229,8 +238,6 @@ QString CourseList::titleOf(const Lesson &lesson)
             return (breaks ? tr("Break it (%1): %2") : tr("Repair it (%1): %2")).arg(difficulty, title);
         return (breaks ? tr("Break it: %1") : tr("Repair it: %1")).arg(title);
     }
-    if (const qsizetype exercise = builtInCourse().chapterExercises.indexOf(lesson.id); exercise >= 0)
-        return tr("Lecture exercise %1: %2").arg(QString::number(exercise + 1), title);
     return lesson.level > 0 ? tr("Exercise: %1").arg(title) : title;
 }
 
@@ -253,16 +260,18 @@ QString CourseList::groupTitle(const QTreeWidgetItem &group) const
 void CourseList::showProgress(const Progress &progress, const CourseStatus &status)
 {
     const Colors &c = colors();
-    for (int i = 0; i < topLevelItemCount(); ++i) {
-        QTreeWidgetItem &group = *topLevelItem(i);
+    for (QTreeWidgetItemIterator it(this); *it; ++it) {
+        QTreeWidgetItem &group = **it;
+        if (!group.data(0, kSectionRole).isValid())
+            continue;
+        const auto section = Section(group.data(0, kSectionRole).toInt());
         group.setText(0, groupTitle(group));
         group.setToolTip(0, group.text(0));
-        if (const auto section = Section(group.data(0, kSectionRole).toInt());
-            section == Section::PracticeHeading || section == Section::Sitting) {
+        if (section == Section::Sitting) {
             group.setForeground(0, c.dim);
             group.setTextAlignment(0, Qt::AlignLeft | Qt::AlignBottom);
         }
-        if (group.childCount() == 0)
+        if (group.childCount() == 0 || section == Section::PracticeHeading)
             continue;
         int finished = 0, total = 0;
         for (int row = 0; row < group.childCount(); ++row) {
@@ -337,22 +346,20 @@ void CourseList::showResult(QTreeWidgetItem &item, const Lesson &lesson, const P
 void CourseList::fitRows(int width)
 {
     const int margins = 2 * (style()->pixelMetric(QStyle::PM_FocusFrameHMargin, nullptr, this) + 1);
-    const int room = width - 2 * kIndent - margins;
-    int longest = 0; // The width of the longest word.
+    int longest = 0; // The width of the longest word, with its indentation.
     for (QTreeWidgetItemIterator it(this); *it; ++it) {
         const bool isLesson = (*it)->data(0, kIdRole).isValid();
+        const int indent = kIndent * int(groupsOf(*it).size() + 1);
         QFont shown = font();
         shown.setBold((*it)->font(0).bold());
-        const bool isHeading = Section((*it)->data(0, kSectionRole).toInt()) == Section::PracticeHeading;
-        const int padding = isHeading ? fontMetrics().height() : 6;
-        (*it)->setSizeHint(0, {0, wrappedHeight((*it)->text(0), shown, (*it)->parent() ? room : room + kIndent) + padding});
+        (*it)->setSizeHint(0, {0, wrappedHeight((*it)->text(0), shown, width - indent - margins) + kRowPadding});
         for (const QString &word : isLesson ? (*it)->text(0).split(u' ') : QStringList())
-            longest = std::max(longest, fontMetrics().horizontalAdvance(word));
+            longest = std::max(longest, indent + fontMetrics().horizontalAdvance(word));
     }
     const int score = std::max(fontMetrics().horizontalAdvance(QStringLiteral("00/00")),
                                fontMetrics().horizontalAdvance(tr("%1 min").arg(10))) +
                       margins;
-    setMinimumWidth(longest + 2 * kIndent + margins + score + verticalScrollBar()->sizeHint().width() + 2 * frameWidth());
+    setMinimumWidth(longest + margins + score + verticalScrollBar()->sizeHint().width() + 2 * frameWidth());
 }
 
 /// The page redraws the list when its own palette changes, which is before the list's does.

@@ -40,7 +40,7 @@ public:
 private:
     enum class Section { Own, Core, Summary, PracticeHeading, Practice, Sitting, SittingRecap };
 
-    QTreeWidgetItem *addGroup(Section section, int index = 0);
+    QTreeWidgetItem *addGroup(Section section, int index = 0, QTreeWidgetItem *parent = nullptr);
     static QTreeWidgetItem *addItem(QTreeWidgetItem *group, const QString &id);
     void addMilestone(Section section, QStringView id);
     void addLesson(QTreeWidgetItem *group, const Lesson &lesson);

@@ -103,6 +103,11 @@ LessonPage::LessonPage(QWidget *parent)
     connect(m_startOver, &QAction::triggered, this, &LessonPage::startOverRequested);
     connect(m_next, &QAction::triggered, this, &LessonPage::nextRequested);
     connect(m_toSummary, &QAction::triggered, this, &LessonPage::scrollToSummary);
+    const QScrollBar *bar = m_column->verticalScrollBar();
+    connect(bar, &QScrollBar::actionTriggered, this, [this, bar] { // The value has not followed the slider yet.
+        if (!isAtSummary(bar->value()) && isAtSummary(bar->sliderPosition()))
+            Q_EMIT shown(m_lesson->summaryRun, {});
+    });
     content->installEventFilter(this); // It moves when the text scrolls.
     m_after->installEventFilter(this);
     m_column->viewport()->installEventFilter(this);
@@ -421,7 +426,15 @@ void LessonPage::scrollToSummary()
 {
     QScrollBar *bar = m_column->verticalScrollBar();
     m_after->setFocus();
+    Q_EMIT shown(m_lesson->summaryRun, {});
     bar->setValue(bar->value() < m_after->y() ? m_after->y() : bar->value() + bar->pageStep() - fontMetrics().height());
+}
+
+/// Whether the summary fills the lower half of the page, or ends it.
+bool LessonPage::isAtSummary(int scrollPosition) const
+{
+    const QScrollBar *bar = m_column->verticalScrollBar();
+    return m_after->isVisible() && scrollPosition >= std::min(m_after->y() - bar->pageStep() / 2, bar->maximum());
 }
 
 bool LessonPage::eventFilter(QObject *watched, QEvent *event)

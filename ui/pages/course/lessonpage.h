@@ -80,6 +80,7 @@ private:
     void updateRun();
     void updatePrimaryButton();
     void scrollToSummary();
+    bool isAtSummary(int scrollPosition) const;
     void focusQuestion(QuestionBox *box);
     void reveal(qsizetype count);
     void revealAnswered();

@@ -1,9 +1,11 @@
 #include "pages/course/lessonstage.h"
 
+#include "course/lessons/course.h"
 #include "model/history/safety.h"
+#include "model/history/trafficscore.h"
 #include "narration/stepbranch.h"
+#include "support/i18n/language.h"
 #include "views/durability/commitpicture.h"
-#include "views/durability/layersview.h"
 #include "views/explanation/whypanel.h"
 #include "views/questions/stepguide.h"
 #include "views/steps/stepdiagram.h"
@@ -17,15 +19,17 @@
 #include <QEvent>
 #include <QHBoxLayout>
 #include <QLabel>
+#include <QRegularExpression>
 #include <QToolButton>
 
 #include <algorithm>
+#include <utility>
 
 namespace retrylab {
 
 namespace {
 
-constexpr int kLinesForStepsAndSystem = 40; ///< The height, in lines of text, from which both are shown before a run.
+constexpr int kLinesForStepsAndSystem = 40; ///< The height, in lines of text, from which the first lesson shows both.
 constexpr int kLinesForTraceAndWhy = 34;    ///< Below it, the explanation of a repair opens only on request.
 constexpr qreal kMostLessonStepScale = 1.25;
 
@@ -34,6 +38,28 @@ bool dependsOnSql(const LessonRun &run)
 {
     const Design &design = run.experiment.design;
     return !design.recordKey || design.hasKeyedJobs() || run.experiment.designOfTry(2) != design;
+}
+
+bool mentionsSql(const Prose &prose)
+{
+    static const QRegularExpression word(QStringLiteral("\\bSQL\\b"));
+    return prose.before.contains(word) ||
+           std::ranges::any_of(prose.questions, [](const auto &asked) { return asked.text.contains(word); });
+}
+
+bool asksAbout(const Question &question, const LessonRun &run)
+{
+    return question.runs.contains(run.id) || question.fact.run == run.id || question.wanted.fact.run == run.id;
+}
+
+/// The title of a run that only the feedback uses can give an answer away.
+QList<LessonRun> askedRunsOf(const Lesson &lesson)
+{
+    QList<LessonRun> runs = lesson.runs;
+    runs.removeIf([&lesson](const LessonRun &run) {
+        return std::ranges::none_of(lesson.questions, [&run](const Question &question) { return asksAbout(question, run); });
+    });
+    return runs.isEmpty() ? lesson.runs : runs;
 }
 
 /// The SQL panel lists the later ones too.
@@ -51,8 +77,8 @@ QString firstBranchOf(const Design &design)
 LessonStage::LessonStage(const QString &workerProgram)
     : m_choice(new PlainCombo), m_showWhy(new LinkButton("lessonWhy")), m_sql(new LinkButton("lessonSql")),
       m_wider(new LinkButton("widerRun")), m_lab(new LinkButton("toTheLab")), m_steps(new StepDiagram(1, kMostLessonStepScale)),
-      m_branches(new QLabel), m_guide(new StepGuide), m_why(new WhyPanel), m_layers(new LayersView), m_commits(workerProgram),
-      m_commit(new CommitPicture), m_commitArea(new FieldColumn(m_commit))
+      m_branches(new QLabel), m_guide(new StepGuide), m_why(new WhyPanel), m_commits(workerProgram), m_commit(new CommitPicture),
+      m_commitArea(new FieldColumn(m_commit))
 {
     m_choice->setObjectName(QStringLiteral("lessonRuns"));
     m_viewer.timelineView()->setProperty(kFramelessProperty, true);
@@ -76,7 +102,6 @@ LessonStage::LessonStage(const QString &workerProgram)
     layout->addWidget(m_branches);
     layout->addWidget(m_viewer.timelineView(), 6);
     layout->addWidget(m_viewer.slider());
-    layout->addWidget(m_layers, 5);
     layout->addWidget(m_commitArea, 10);
     layout->addWidget(m_viewer.tables());
     layout->addWidget(m_guide, 1);
@@ -116,13 +141,17 @@ LessonRun LessonStage::currentRun() const
 
 void LessonStage::setFindings(const QList<LessonRun> &runs, const Findings &findings)
 {
-    m_runs = runs;
+    m_runs = findings.isEmpty() ? askedRunsOf(*m_lesson) : runs;
     m_findings = findings;
     m_correctRuns.clear();
     m_choice->clear();
-    for (const LessonRun &run : runs)
+    for (const LessonRun &run : std::as_const(m_runs)) {
         m_choice->addItem(run.title());
-    m_sql->setChecked(findings.isEmpty() && (m_needsSql || std::ranges::any_of(runs, dependsOnSql)));
+        if (run.id == m_lesson->summaryRun && !findings.isEmpty())
+            m_choice->setCurrentIndex(m_choice->count() - 1);
+    }
+    m_sql->setChecked(findings.isEmpty() &&
+                      (mentionsSql(m_lesson->proseIn(Language::current())) || std::ranges::any_of(m_runs, dependsOnSql)));
     showRun({});
 }
 
@@ -152,12 +181,31 @@ void LessonStage::show(const QString &run, const QString &moment)
 
 void LessonStage::follow(const Question &question)
 {
-    const QStringList asked = question.runs + QStringList{question.fact.run, question.wanted.fact.run};
-    const auto found = std::ranges::find_if(m_runs, [&asked](const LessonRun &run) { return asked.contains(run.id); });
-    if (!m_findings.isEmpty() || found == m_runs.end() || asked.contains(currentRun().id))
+    const auto found = std::ranges::find_if(m_runs, [&question](const LessonRun &run) { return asksAbout(question, run); });
+    if (!m_findings.isEmpty() || found == m_runs.end() || asksAbout(question, currentRun()))
         return;
     m_choice->setCurrentIndex(int(found - m_runs.begin()));
     showRun({});
+}
+
+/// Until the run, a lesson on power cuts shows a commit instead of a design.
+std::optional<CommitCut> LessonStage::introductoryCommit() const
+{
+    if (!m_findings.isEmpty())
+        return std::nullopt;
+    const auto cut = std::ranges::find(m_runs, LessonRun::Kind::PowerCut, &LessonRun::kind);
+    if (m_lesson->picture || cut == m_runs.end())
+        return m_lesson->picture;
+    return CommitCut{.journal = cut->experiment.file.journal};
+}
+
+/// Traffic is shown beside the lesson's first traffic run.
+Baseline LessonStage::baselineOf(const LessonRun &run) const
+{
+    const auto first = std::ranges::find(m_runs, LessonRun::Kind::Traffic, &LessonRun::kind);
+    if (run.kind != LessonRun::Kind::Traffic || first->id == run.id || !m_findings.contains(first->id))
+        return {};
+    return asBaseline(m_findings[first->id].recording);
 }
 
 void LessonStage::showRun(const QString &moment)
@@ -168,13 +216,17 @@ void LessonStage::showRun(const QString &moment)
     m_moment = !moment.isEmpty() || m_runs.isEmpty() ? moment
                : hasRun && isSingle                  ? run.moments().constLast()
                                                      : run.moments().constFirst();
+    const bool isTraffic = run.kind == LessonRun::Kind::Traffic;
+    const auto asksForBurst = [](const Question &question) { return question.fact.fact == u"burst"; };
+    m_viewer.timelineView()->setTrafficOptions(
+        {baselineOf(run), isTraffic || std::ranges::any_of(m_lesson->questions, asksForBurst)});
     m_viewer.showRecording(hasRun ? found.recording : Recording{run.experiment, {}, {}});
     if (!m_runs.isEmpty() && run.kind != LessonRun::Kind::PowerCut) {
         Experiment shown = run.experiment;
         shown.fault = (run.mends ? timeline().experiment() : run.experiment).fault;
         m_steps->setExperiment(shown);
     }
-    const bool isSearch = !isSingle && !found.cut; // The diagram shows only one example of it.
+    const bool isSearch = !isSingle && !isTraffic && !found.cut; // The diagram shows only one example of it.
     const bool isCrowded = run.mends && height() < kLinesForTraceAndWhy * fontMetrics().height();
     m_showWhy->setChecked(m_wantsWhy || (isSearch && !isCrowded));
     showCommit();
@@ -185,15 +237,15 @@ void LessonStage::showRun(const QString &moment)
 /// The lesson's own picture before the run, and afterwards the worst cut of a run that tests every cut.
 void LessonStage::showCommit()
 {
-    const bool isIntroduction = m_findings.isEmpty() && m_picture;
-    if (!isIntroduction && !m_findings.value(currentRun().id).cut)
+    const std::optional<CommitCut> introduction = introductoryCommit();
+    if (!introduction && !m_findings.value(currentRun().id).cut)
         return m_commits.setWanted({});
-    const FileSettings settings = isIntroduction ? m_picture->settings() : currentRun().experiment.file;
+    const FileSettings settings = introduction ? introduction->settings() : currentRun().experiment.file;
     m_commits.setWanted({settings});
     const auto analysis = m_commits.find(settings);
     ShownCommit shown{analysis, analysis ? analysis->worstCut() : 0};
-    if (isIntroduction) {
-        shown = ShownCommit::at(analysis, *m_picture);
+    if (introduction) {
+        shown = ShownCommit::at(analysis, *introduction);
         shown.outcomes = ShownCommit::Outcomes::Hidden;
     }
     if (const ShownCommit &before = m_commit->viewer().shown(); before.analysis != analysis || before.outcomes != shown.outcomes)
@@ -207,9 +259,7 @@ ShownCommit LessonStage::shownCommit() const
 
 void LessonStage::showPosition(qsizetype count)
 {
-    const Moment moment = timeline().at(count);
-    m_viewer.setPosition(count, moment);
-    m_layers->setLayers(storageLayersAt(timeline(), count, moment));
+    m_viewer.setPosition(count);
     const Finding found = m_findings.value(currentRun().id);
     const bool dropsWork = found.mended && found.mended->end == RepairResult::End::DropsWork; // The run itself looks correct.
     const bool isJudged = !found.cut && !dropsWork && timeline().latest().hasEnded();
@@ -225,7 +275,7 @@ void LessonStage::showPosition(qsizetype count)
 void LessonStage::showPanels()
 {
     const bool showsSql = m_sql->isChecked(), showsResults = m_viewer.eventCount() > 0 && !showsSql;
-    const bool isIntroduction = m_findings.isEmpty() && m_picture;
+    const bool isIntroduction = introductoryCommit().has_value();
     const bool hasSteps = currentRun().kind != LessonRun::Kind::PowerCut && !isIntroduction;
     const bool showsCommit = !showsSql && (isIntroduction || (showsResults && !hasSteps));
     m_choice->setVisible(!isIntroduction || showsSql);
@@ -234,15 +284,12 @@ void LessonStage::showPanels()
     const bool showsSteps = hasSteps && !showsResults && !showsSql;
     m_steps->setVisible(showsSteps);
     m_branches->setVisible(showsSteps && !m_branches->text().isEmpty());
-    // Before a lesson on power cuts has run, the storage layers explain more than an empty diagram.
-    const bool showsLayers = !showsResults && !showsSql && !showsCommit &&
-                             std::ranges::count(m_runs, LessonRun::Kind::PowerCut, &LessonRun::kind) > 0;
-    const bool hasRoom = !showsSteps || height() >= kLinesForStepsAndSystem * fontMetrics().height();
-    m_viewer.timelineView()->setVisible(hasRoom && !showsSql && !showsLayers && !showsCommit);
+    const bool introducesSystem = showsSteps && m_lesson->id == builtInCourse().core.constFirst().items.constFirst().id &&
+                                  height() >= kLinesForStepsAndSystem * fontMetrics().height();
+    m_viewer.timelineView()->setVisible(introducesSystem || (showsResults && !showsCommit));
     m_viewer.slider()->setVisible(showsResults && hasSteps);
-    m_layers->setVisible(showsLayers);
     m_commitArea->setVisible(showsCommit);
-    m_viewer.tables()->setVisible(!showsSql && !showsCommit);
+    m_viewer.tables()->setVisible(!showsSql && !showsCommit && currentRun().kind != LessonRun::Kind::Traffic);
     m_why->setVisible(showsResults && m_showWhy->isChecked());
     m_guide->setVisible(showsSql);
 }

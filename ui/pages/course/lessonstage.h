@@ -8,6 +8,8 @@
 #include <QHash>
 #include <QWidget>
 
+#include <memory>
+
 class QLabel;
 class QScrollArea;
 class QToolButton;
@@ -15,7 +17,6 @@ class QToolButton;
 namespace retrylab {
 
 class CommitPicture;
-class LayersView;
 class PlainCombo;
 class StepDiagram;
 class StepGuide;
@@ -28,15 +29,11 @@ class LessonStage : public QWidget
 public:
     explicit LessonStage(const QString &workerProgram);
 
-    /// The commit that is shown until the run. Call it before setFindings().
-    void setPicture(const std::optional<CommitCut> &picture) { m_picture = picture; }
+    /// Call it before setFindings().
+    void setLesson(std::shared_ptr<const Lesson> lesson) { m_lesson = std::move(lesson); }
     /// Without an analysis unless the picture of a commit is shown.
     ShownCommit shownCommit() const;
 
-    /// Whether the lesson refers to the SQL, which is then shown until the run. Call it before setFindings().
-    void setNeedsSql(bool needsSql) { m_needsSql = needsSql; }
-    /// For a lesson about when several clients retry.
-    void setShowsHistogram(bool shows) { m_viewer.timelineView()->setTrafficOptions({.showsHistogram = shows}); }
     /// `findings` is empty before the run.
     void setFindings(const QList<LessonRun> &runs, const Findings &findings);
     /// Offers a run of the findings as the counterpart of the one with a wrong answer, and labels both.
@@ -63,17 +60,19 @@ protected:
 private:
     LessonRun currentRun() const;
     QString titleOf(const LessonRun &run) const;
+    std::optional<CommitCut> introductoryCommit() const;
+    Baseline baselineOf(const LessonRun &run) const;
     void showRun(const QString &moment);
     void showPosition(qsizetype count);
     void showCommit();
     void showPanels();
     void retranslate();
 
+    std::shared_ptr<const Lesson> m_lesson = std::make_shared<const Lesson>();
     QList<LessonRun> m_runs;
     QHash<QString, QString> m_correctRuns; ///< IDs, by the ID of the run with the wrong answer.
     Findings m_findings;
-    QString m_moment; ///< The lesson's name for the position, if it has one.
-    bool m_needsSql = false;
+    QString m_moment;        ///< The lesson's name for the position, if it has one.
     bool m_wantsWhy = false; ///< The user has opened the explanation.
     RunViewer m_viewer{"lessonRewind"};
     PlainCombo *m_choice;
@@ -82,8 +81,6 @@ private:
     QLabel *m_branches;   ///< When steps are skipped.
     StepGuide *m_guide;
     WhyPanel *m_why;
-    LayersView *m_layers; ///< Replaces the diagram before a lesson on power cuts has run, unless it has a picture.
-    std::optional<CommitCut> m_picture;
     CommitSource m_commits;
     CommitPicture *m_commit;
     QScrollArea *m_commitArea;

@@ -26,7 +26,6 @@
 #include <QLabel>
 #include <QLineEdit>
 #include <QPushButton>
-#include <QRegularExpression>
 #include <QSettings>
 #include <QSplitter>
 #include <QVBoxLayout>
@@ -52,13 +51,6 @@ void showPickedKill(const LessonPage &page, LessonStage &stage)
     const Lesson &lesson = *page.lesson();
     if (!lesson.questions.isEmpty() && lesson.questions.constFirst().kind == Question::Kind::KillPoint)
         stage.show(lesson.questions.constFirst().id, {});
-}
-
-bool mentionsSql(const Prose &prose)
-{
-    static const QRegularExpression word(QStringLiteral("\\bSQL\\b"));
-    return prose.before.contains(word) ||
-           std::ranges::any_of(prose.questions, [](const auto &asked) { return asked.text.contains(word); });
 }
 }
 
@@ -273,10 +265,7 @@ void LessonsView::showLesson(const QString &id, bool keepsFocusedAnswer)
     Results results = m_found.value(lesson->id);
     if (results.runs != m_page->runs()) // They belong to another repair or kill point than the one shown.
         results = {lesson->runs, {}};
-    m_stage->setPicture(lesson->picture);
-    m_stage->setNeedsSql(mentionsSql(lesson->proseIn(Language::current())));
-    m_stage->setShowsHistogram(
-        std::ranges::any_of(lesson->questions, [](const Question &one) { return one.fact.fact == u"burst"; }));
+    m_stage->setLesson(lesson);
     m_stage->setFindings(results.runs, results.findings);
     if (const Question *question = m_page->currentQuestion())
         m_stage->follow(*question);

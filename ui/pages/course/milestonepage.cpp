@@ -230,9 +230,9 @@ void MilestonePage::refresh()
     m_text->setAccessibleName(m_title->text() + QStringLiteral(". ") + plainProse(m_text->text()));
     m_tableTitle->setText(toHtml(
         QStringLiteral("### ") + tr("What each design survives") + u'\n' +
-        tr("The assignments build the designs “%1”, “%2” and “%3”. The table tests the lab’s versions of them, not your code, "
-           "under the assumptions below it. They fail once the record has expired, which is why a client must stop in time.")
-            .arg(findDesign(u"one-commit")->title(), findDesign(u"outbox")->title(), findDesign(u"payment-with-key")->title())));
+        tr("The course recommends the designs “%1”, “%2” and “%3”. The first two fail once the record has expired, which is why "
+           "a client must stop in time; the third is on the *Designs* page. The table tests the lab’s designs, not your code.")
+            .arg(findDesign(u"one-commit")->title(), findDesign(u"outbox")->title(), findDesign(u"payment-phases")->title())));
     m_column->setAccessibleName(m_title->text());
     m_edit->setText(tr("Open the editor"));
     m_next->setText(isRecap ? tr("Start the second sitting") : m_status.isLeft(m_id) ? tr("Skip this stage") : tr("Next"));

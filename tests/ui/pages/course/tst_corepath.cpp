@@ -57,7 +57,7 @@ private Q_SLOTS:
     void nextFollowsThePathAndAStageCanBeSkipped()
     {
         openItem("01-first-request");
-        QCOMPARE(textOf("corePath"), "Core path: 0 of 24 done\nAbout 175 min left");
+        QCOMPARE(textOf("corePath"), "Core path: 0 of 23 done\nAbout 168 min left");
         QCOMPARE(list().currentItem()->text(1), "4 min");
         QVERIFY(!find<CodingPage>());
         picture("start");
@@ -94,6 +94,19 @@ private Q_SLOTS:
         trigger("nextLesson");
         click<QPushButton>("continueCore");
         QCOMPARE(current(), "01-first-request");
+    }
+
+    void optionalPracticeIsFoldedUnderOneHeading()
+    {
+        openItem("summary");
+        QTreeWidgetItem *heading = list().itemBelow(list().currentItem());
+        QCOMPARE(heading->text(0), "Optional practice");
+        QVERIFY(!list().itemBelow(heading));
+        click<QPushButton>("startPractice");
+        QCOMPARE(list().currentItem()->parent()->parent(), heading);
+        QCOMPARE(list().currentItem()->parent()->text(1), "0/1");
+        QVERIFY(list().visualItemRect(list().currentItem()).isValid());
+        picture("practice");
     }
 
     void theListFollowsTheTheme()
@@ -196,7 +209,7 @@ private Q_SLOTS:
 
         m_window.reset();
         openItem("summary");
-        QTRY_COMPARE(textOf("milestoneTitle"), "Core path: 3 of 24 done");
+        QTRY_COMPARE(textOf("milestoneTitle"), "Core path: 3 of 23 done");
         QSignalSpy saved(&find<LessonsView>()->handIn(), &HandInWriter::saved);
         const QString path = m_folder->filePath("mine.pdf");
         find<LessonsView>()->handIn().write(path);
@@ -260,7 +273,7 @@ private Q_SLOTS:
         QVERIFY(QDir().mkpath(dataFolder()));
         QVERIFY(QFile::copy(RETRYLAB_SOURCE_DIR "/tests/data/core-path-1.1/progress.json", progressPath()));
         openItem("80-where-did-it-crash");
-        QTRY_COMPARE(textOf("corePath"), "Core path: 23 of 24 done\nAbout 6 min left");
+        QTRY_COMPARE(textOf("corePath"), "Core path: 22 of 23 done\nAbout 5 min left");
         QCOMPARE(list().currentItem()->text(1), "✓");
         QCOMPARE(list().currentItem()->parent()->text(1), "4/4");
         openItem("06-killed-after-commit");

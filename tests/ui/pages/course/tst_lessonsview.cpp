@@ -6,7 +6,6 @@
 #include "ui/views/trace/tracereader.h"
 #include "ui/window/windowtest.h"
 #include "views/durability/commitpicture.h"
-#include "views/durability/layersview.h"
 #include "views/questions/answerfield.h"
 #include "views/questions/killpointpicker.h"
 #include "views/questions/questionbox.h"
@@ -348,6 +347,64 @@ private Q_SLOTS:
         };
         QVERIFY(scene.texts().contains("retries: 4"));
         QCOMPARE(std::ranges::count_if(scene.shapes, isRetryBar), 1 + 4); // The legend, and one for each client.
+    }
+
+    SLOW void theStormIsShownBesideTheRunWithBackoff()
+    {
+        openLessons();
+        choose("81-retry-storm");
+        runLesson();
+        savePicture("storm");
+        const QStringList texts = find<LessonStage>()->findChild<TimelineView *>()->overview().scene().texts();
+        for (const QString retries : {"237", "38"}) { // As `retrylab run traffic` counts them.
+            QVERIFY2(texts.contains("retries: " + retries), qPrintable(texts.join(u'|')));
+            QVERIFY(label("lessonAfter").contains("<b>" + retries + "</b> retries"));
+        }
+    }
+
+    SLOW void aPowerCutSummaryIsBesideTheCommit()
+    {
+        openLessons();
+        m_window->resize(1280, 720);
+        const auto *picture = find<LessonStage>()->findChild<CommitPicture *>();
+        choose("11-wal");
+        enterCounts("process", 1, 1);
+        runLesson();
+        QVERIFY(picture->isVisible());
+
+        choose("10-power-cut");
+        enterCounts("process", 0, 0);
+        runLesson();
+        QVERIFY(!picture->isVisible()); // The trace of the kill contradicts the answer.
+        finishLayout();
+        click<QPushButton>("lessonPrimary");
+        QVERIFY(picture->isVisible());
+        QScrollBar *bar = page().findChild<QScrollArea *>()->verticalScrollBar();
+        QTest::keyClick(bar, Qt::Key_Home);
+        QTest::mouseClick(page().boxes()[0]->findChild<QPushButton *>("show"), Qt::LeftButton);
+        QVERIFY(!picture->isVisible());
+        QTest::keyClick(bar, Qt::Key_End);
+        QVERIFY(picture->isVisible());
+    }
+
+    void onlyTheFirstLessonIntroducesTheSystem()
+    {
+        openLessons();
+        const auto *system = find<LessonStage>()->findChild<TimelineView *>();
+        choose("01-first-request");
+        QTRY_VERIFY(system->isVisible());
+        choose("02-other-payload");
+        QVERIFY(!system->isVisible() && find<StepDiagram>()->isVisible());
+    }
+
+    void noRunGivesAKillPointAway()
+    {
+        openLessons();
+        choose("80-where-did-it-crash");
+        const auto *runs = find<QComboBox>("lessonRuns");
+        QCOMPARE(runs->findText("killed before reply", Qt::MatchContains), -1);
+        runLesson();
+        QVERIFY(runs->findText("killed before reply", Qt::MatchContains) >= 0);
     }
 
     void theOutboxLessonShowsItsRows()
@@ -772,8 +829,10 @@ private Q_SLOTS:
         choose("01-first-request");
         runLesson();
         list().expandAll();
-        const int indent = 2 * list().indentation(),
-                  margins = 2 * (list().style()->pixelMetric(QStyle::PM_FocusFrameHMargin) + 1);
+        const auto indentOf = [this](const QTreeWidgetItem *item) {
+            return list().visualRect(list().indexFromItem(item)).left();
+        };
+        const int margins = 2 * (list().style()->pixelMetric(QStyle::PM_FocusFrameHMargin) + 1);
         const auto wraps = [&](const QTreeWidgetItem *item) {
             QTextLayout layout(item->text(0), list().font());
             layout.setTextOption([] {
@@ -784,7 +843,7 @@ private Q_SLOTS:
             QSizeF all;
             layout.beginLayout();
             for (QTextLine line = layout.createLine(); line.isValid(); line = layout.createLine()) {
-                line.setLineWidth(list().columnWidth(0) - indent - margins);
+                line.setLineWidth(list().columnWidth(0) - indentOf(item) - margins);
                 all = {std::max(all.width(), line.naturalTextWidth()), all.height() + line.height()};
             }
             layout.endLayout();
@@ -795,7 +854,7 @@ private Q_SLOTS:
                 continue;
             // The columns are resized in later events, so measure again each time.
             QTRY_VERIFY2(wraps(*it).height() <= list().visualItemRect(*it).height() &&
-                             wraps(*it).width() <= list().columnWidth(0) - indent - margins,
+                             wraps(*it).width() <= list().columnWidth(0) - indentOf(*it) - margins,
                          qPrintable((*it)->text(0)));
         }
         const auto *runs = static_cast<PlainCombo *>(find<QComboBox>("lessonRuns"));

@@ -963,13 +963,13 @@ private Q_SLOTS:
             QCOMPARE(third->isExpanded(), open);
         }
         QVERIFY(!second->isExpanded());
-        QVERIFY(third->child(0)->text(0).startsWith("Lecture exercise 2: "));
+        QVERIFY(third->child(0)->text(0).startsWith("Exercise: "));
         QTest::keyClick(list, Qt::Key_Down);
         QCOMPARE(find<LessonPage>()->lesson()->id, "25-look-up-too-early");
 
         openLesson(QStringLiteral("recap-1"));
         savePicture("recap");
-        QTreeWidgetItem *nextUnit = list->topLevelItem(list->indexOfTopLevelItem(list->currentItem()->parent()) + 1);
+        QTreeWidgetItem *nextUnit = list->currentItem()->parent()->parent()->child(1);
         trigger("nextLesson");
         QVERIFY(nextUnit->isExpanded());
         QCOMPARE(list->currentItem()->parent(), nextUnit);
