@@ -62,6 +62,16 @@ QList<LessonRun> askedRunsOf(const Lesson &lesson)
     return runs.isEmpty() ? lesson.runs : runs;
 }
 
+/// Traffic is shown beside the lesson's first traffic run. Null for that one, and for other kinds.
+const LessonRun *baselineOf(const Lesson &lesson, const QString &runId)
+{
+    const LessonRun *run = lesson.run(runId);
+    if (!run || run->kind != LessonRun::Kind::Traffic)
+        return nullptr;
+    const LessonRun *first = &*std::ranges::find(lesson.runs, run->kind, &LessonRun::kind);
+    return first == run ? nullptr : first;
+}
+
 /// The SQL panel lists the later ones too.
 QString firstBranchOf(const Design &design)
 {
@@ -83,7 +93,7 @@ LessonStage::LessonStage(const QString &workerProgram)
     m_choice->setObjectName(QStringLiteral("lessonRuns"));
     m_viewer.timelineView()->setProperty(kFramelessProperty, true);
     m_viewer.tables()->setProperty(kFramelessProperty, true);
-    m_branches->setAlignment(Qt::AlignHCenter);
+    m_branches->setAlignment(Qt::AlignHCenter | Qt::AlignTop);
     m_branches->setObjectName(QStringLiteral("lessonBranches"));
     m_branches->setTextFormat(Qt::PlainText);
     m_branches->setWordWrap(true);
@@ -99,7 +109,7 @@ LessonStage::LessonStage(const QString &workerProgram)
     layout->addWidget(m_choice);
     layout->addLayout(buttons);
     layout->addWidget(m_steps, 5);
-    layout->addWidget(m_branches);
+    layout->addWidget(m_branches, 2);
     layout->addWidget(m_viewer.timelineView(), 6);
     layout->addWidget(m_viewer.slider());
     layout->addWidget(m_commitArea, 10);
@@ -172,7 +182,9 @@ QString LessonStage::titleOf(const LessonRun &run) const
 
 void LessonStage::show(const QString &run, const QString &moment)
 {
-    if (const auto found = std::ranges::find(m_runs, run, &LessonRun::id); found != m_runs.end()) {
+    const LessonRun *baseline = baselineOf(*m_lesson, m_lesson->summaryRun); // It is shown beside that run.
+    const QString shown = baseline && baseline->id == run ? m_lesson->summaryRun : run;
+    if (const auto found = std::ranges::find(m_runs, shown, &LessonRun::id); found != m_runs.end()) {
         m_choice->setCurrentIndex(int(found - m_runs.begin()));
         m_sql->setChecked(false);
         showRun(moment);
@@ -199,15 +211,6 @@ std::optional<CommitCut> LessonStage::introductoryCommit() const
     return CommitCut{.journal = cut->experiment.file.journal};
 }
 
-/// Traffic is shown beside the lesson's first traffic run.
-Baseline LessonStage::baselineOf(const LessonRun &run) const
-{
-    const auto first = std::ranges::find(m_runs, LessonRun::Kind::Traffic, &LessonRun::kind);
-    if (run.kind != LessonRun::Kind::Traffic || first->id == run.id || !m_findings.contains(first->id))
-        return {};
-    return asBaseline(m_findings[first->id].recording);
-}
-
 void LessonStage::showRun(const QString &moment)
 {
     const LessonRun run = currentRun();
@@ -217,9 +220,10 @@ void LessonStage::showRun(const QString &moment)
                : hasRun && isSingle                  ? run.moments().constLast()
                                                      : run.moments().constFirst();
     const bool isTraffic = run.kind == LessonRun::Kind::Traffic;
+    const LessonRun *earlier = baselineOf(*m_lesson, run.id);
+    const Baseline baseline = earlier && hasRun ? asBaseline(m_findings.value(earlier->id).recording) : Baseline();
     const auto asksForBurst = [](const Question &question) { return question.fact.fact == u"burst"; };
-    m_viewer.timelineView()->setTrafficOptions(
-        {baselineOf(run), isTraffic || std::ranges::any_of(m_lesson->questions, asksForBurst)});
+    m_viewer.timelineView()->setTrafficOptions({baseline, isTraffic || std::ranges::any_of(m_lesson->questions, asksForBurst)});
     m_viewer.showRecording(hasRun ? found.recording : Recording{run.experiment, {}, {}});
     if (!m_runs.isEmpty() && run.kind != LessonRun::Kind::PowerCut) {
         Experiment shown = run.experiment;

@@ -61,7 +61,6 @@ private:
     LessonRun currentRun() const;
     QString titleOf(const LessonRun &run) const;
     std::optional<CommitCut> introductoryCommit() const;
-    Baseline baselineOf(const LessonRun &run) const;
     void showRun(const QString &moment);
     void showPosition(qsizetype count);
     void showCommit();
