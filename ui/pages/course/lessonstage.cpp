@@ -33,11 +33,11 @@ constexpr int kLinesForStepsAndSystem = 40; ///< The height, in lines of text, f
 constexpr int kLinesForTraceAndWhy = 34;    ///< Below it, the explanation of a repair opens only on request.
 constexpr qreal kMostLessonStepScale = 1.25;
 
-/// The step list shows neither constraints nor a second design.
+/// The step list shows neither a missing primary key nor a second design.
 bool dependsOnSql(const LessonRun &run)
 {
     const Design &design = run.experiment.design;
-    return !design.recordKey || design.hasKeyedJobs() || run.experiment.designOfTry(2) != design;
+    return !design.recordKey || run.experiment.designOfTry(2) != design;
 }
 
 bool mentionsSql(const Prose &prose)
@@ -208,7 +208,7 @@ std::optional<CommitCut> LessonStage::introductoryCommit() const
     const auto cut = std::ranges::find(m_runs, LessonRun::Kind::PowerCut, &LessonRun::kind);
     if (m_lesson->picture || cut == m_runs.end())
         return m_lesson->picture;
-    return CommitCut{.journal = cut->experiment.file.journal};
+    return CommitCut{.journal = cut->experiment.file.journal, .after = CommitAction::Start};
 }
 
 void LessonStage::showRun(const QString &moment)

@@ -71,8 +71,11 @@ void addAttemptHistogram(Scene &scene, const QRectF &area, const AttemptTimes &t
         scene.shapes << font.label(text, Tone::Plain, x + em, legendY);
         x = scene.shapes.constLast().rect.right() + em;
     };
-    addLegend(Tone::Faint, TimelineText::tr("first attempts: %1").arg(QLocale().toString(times.first.size())));
-    addLegend(Tone::Warn, TimelineText::tr("retries: %1").arg(QLocale().toString(times.retries.size())));
+    const QString first = TimelineText::tr("first attempts: %1").arg(QLocale().toString(times.first.size()));
+    const QString retries = TimelineText::tr("retries: %1").arg(QLocale().toString(times.retries.size()));
+    if (font.width(first) + font.width(retries) + 3 * em <= area.width())
+        addLegend(Tone::Faint, first);
+    addLegend(Tone::Warn, retries);
     const qreal binWidth = area.width() / binCount, unit = (axis - area.top() - em * 1.3) / peak;
     for (int i = 0; i < binCount; ++i) {
         const AttemptBin &bin = bins[i];

@@ -352,10 +352,15 @@ private Q_SLOTS:
     SLOW void theStormIsShownBesideTheRunWithBackoff()
     {
         openLessons();
+        m_window->resize(960, 540);
         choose("81-retry-storm");
         runLesson();
         savePicture("storm");
-        const QStringList texts = find<LessonStage>()->findChild<TimelineView *>()->overview().scene().texts();
+        finishLayout();
+        const Scene &scene = find<LessonStage>()->findChild<TimelineView *>()->overview().scene();
+        for (const SceneShape &shape : scene.shapes)
+            QVERIFY2(shape.rect.right() <= scene.size.width(), qPrintable(shape.text));
+        const QStringList texts = scene.texts();
         for (const QString retries : {"237", "38"}) { // As `retrylab run traffic` counts them.
             QVERIFY2(texts.contains("retries: " + retries), qPrintable(texts.join(u'|')));
             QVERIFY(label("lessonAfter").contains("<b>" + retries + "</b> retries"));
