@@ -64,7 +64,6 @@ private Q_SLOTS:
     {
         const Course &course = builtInCourse();
         QCOMPARE(course.order().mid(course.coreItems().size() - 3, 3), (QStringList{"review-1", "review-2", "review-3"}));
-        QVERIFY(course.minutesOf(1) + course.minutesOf(2) <= 180);
         Progress progress;
         answer(progress, "review-2", "survives");
         const CourseStatus status = courseStatusOf(m_lessons, progress);

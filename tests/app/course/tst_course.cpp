@@ -21,7 +21,7 @@ class TestCourse : public QObject
 {
     Q_OBJECT
     const QDateTime m_at = QDateTime::fromSecsSinceEpoch(1'800'000'000).toUTC();
-    const QList<Lesson> m_lessons = readLessons(builtInLessons()).lessons;
+    const QList<Lesson> m_lessons = courseLessons();
 
     Progress withCode(const QString &code, const QStringList &stages, int seconds = 0) const
     {
@@ -46,8 +46,8 @@ private Q_SLOTS:
             ids << item.id;
             minutes += item.minutes;
         }
-        QVERIFY(ids.size() + 2 <= 26); // With the recap and the summary.
-        QVERIFY(minutes <= 180 && course.minutesOf(1) <= 90 && course.minutesOf(2) <= 95);
+        QVERIFY(ids.size() + 2 <= 26 + 3); // With the recap and the summary, and the three code reviews.
+        QVERIFY(minutes <= 180 && course.minutesOf(1) <= 90 && course.minutesOf(2) <= 100);
         QCOMPARE(course.minutesOf(1) + course.minutesOf(2), minutes);
         QVERIFY(!ids.contains("47-too-late-to-ask"));
         QCOMPARE(ids.value(ids.indexOf("client") - 1), "81-retry-storm");
@@ -62,7 +62,7 @@ private Q_SLOTS:
             found.removeIf([&required](const QString &id) { return !required.contains(id); });
             QCOMPARE(found, required);
         }
-        QCOMPARE(course.order().size(), m_lessons.size() + stages.size());
+        QCOMPARE(course.order().size() + course.furtherReviews().size(), m_lessons.size() + stages.size());
     }
 
     void repeatedLessonsArePracticeAndStayFinished()
@@ -196,7 +196,7 @@ private Q_SLOTS:
         QVERIFY(markdown.contains("\n````python\n" + code + "````\n"));
         for (const QString &report : {html, markdown}) {
             qsizetype at = 0;
-            for (const char *text : {"Core path: 3 of 23 done", "Not done: A request and its retry;", "Stage 1: Replay (passed)",
+            for (const char *text : {"Core path: 3 of 26 done", "Not done: A request and its retry;", "Stage 1: Replay (passed)",
                                      "Stage 2: Conflict (not passed)", "Three jobs, one kill", "Optional practice: 2 of",
                                      "One kill, two jobs", "Killed a process once.", "A fast COMMIT", "Cut the power."}) {
                 at = report.indexOf(text, at);

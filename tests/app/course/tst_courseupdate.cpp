@@ -21,7 +21,7 @@ class TestCourseUpdate : public QObject
     Q_OBJECT
     const QString m_folder = RETRYLAB_SOURCE_DIR "/tests/data/core-path-1.1/";
     const QString m_merged = "80-where-did-it-crash", m_backoff = "20b-backoff-and-jitter", m_outbox = "14-outbox";
-    const QList<Lesson> m_lessons = readLessons(builtInLessons()).lessons;
+    const QList<Lesson> m_lessons = courseLessons();
     const QDateTime m_later = QDateTime::fromString("2027-03-01T10:00:00Z", Qt::ISODate);
     const Score m_releasedScore{.predictions = 26, .rightPredictions = 12, .solvedTasks = 4};
 

@@ -57,7 +57,7 @@ private Q_SLOTS:
     void nextFollowsThePathAndAStageCanBeSkipped()
     {
         openItem("01-first-request");
-        QCOMPARE(textOf("corePath"), "Core path: 0 of 23 done\nAbout 168 min left");
+        QCOMPARE(textOf("corePath"), "Core path: 0 of 26 done\nAbout 180 min left");
         QCOMPARE(list().currentItem()->text(1), "4 min");
         QVERIFY(!find<CodingPage>());
         picture("start");
@@ -78,6 +78,8 @@ private Q_SLOTS:
                 QVERIFY(!textOf("milestoneText").contains("Still to do"));
                 picture(item.id);
                 click<QPushButton>("leaveStage");
+            } else if (item.id.startsWith("review-")) {
+                click<QPushButton>("skipReview");
             } else if (find<QPushButton>("lessonPrimary")->isVisible()) {
                 trigger("nextLesson");
             } else { // A puzzle offers Next only once it is solved.
@@ -209,7 +211,7 @@ private Q_SLOTS:
 
         m_window.reset();
         openItem("summary");
-        QTRY_COMPARE(textOf("milestoneTitle"), "Core path: 3 of 23 done");
+        QTRY_COMPARE(textOf("milestoneTitle"), "Core path: 3 of 26 done");
         QSignalSpy saved(&find<LessonsView>()->handIn(), &HandInWriter::saved);
         const QString path = m_folder->filePath("mine.pdf");
         find<LessonsView>()->handIn().write(path);
@@ -268,12 +270,12 @@ private Q_SLOTS:
         QCOMPARE(textOf("codingDetail"), "Assignment: Payment. Press F5 to see its warnings.");
     }
 
-    void aPathFinishedInVersion11LacksOnlyTheLessonOnWal()
+    void aPathFinishedInVersion11LacksOnlyTheLessonOnWalAndTheReviews()
     {
         QVERIFY(QDir().mkpath(dataFolder()));
         QVERIFY(QFile::copy(RETRYLAB_SOURCE_DIR "/tests/data/core-path-1.1/progress.json", progressPath()));
         openItem("80-where-did-it-crash");
-        QTRY_COMPARE(textOf("corePath"), "Core path: 22 of 23 done\nAbout 5 min left");
+        QTRY_COMPARE(textOf("corePath"), "Core path: 22 of 26 done\nAbout 17 min left");
         QCOMPARE(list().currentItem()->text(1), "✓");
         QCOMPARE(list().currentItem()->parent()->text(1), "4/4");
         openItem("06-killed-after-commit");
