@@ -33,6 +33,7 @@ table { border-collapse: collapse; }
 th, td { text-align: left; padding: .3rem 2rem .3rem 0; border-bottom: 1px solid #8886; }
 pre { white-space: pre-wrap; margin: 0; padding: .7rem; background: #8882; border-radius: .3rem; font-size: .9rem; }
 .comment { white-space: pre-wrap; margin: 0 0 1.5rem; padding-left: .8rem; border-left: .25rem solid #8888; }
+mark { color: var(--bad); background: #f442; font-weight: bold; }
 .passed { color: var(--good); }
 .warned, .risk { color: var(--warn); font-weight: bold; }
 .failed { color: var(--bad); font-weight: bold; }
@@ -49,7 +50,8 @@ QString feedbackText(const QString &plain)
     return printableText(QString(plain).remove(u'\r')).toHtmlEscaped();
 }
 
-QString numberedCode(const QByteArray &bytes)
+/// As HTML.
+QString numberedCode(const QByteArray &bytes, const QList<int> &markedLines)
 {
     constexpr qsizetype kMaxLines = 1000, kLongestLine = 300;
     QStringList lines = readableText(bytes).split(u'\n');
@@ -57,9 +59,14 @@ QString numberedCode(const QByteArray &bytes)
         lines.removeLast();
     const bool isCut = lines.size() > kMaxLines;
     lines = lines.mid(0, kMaxLines);
-    for (qsizetype i = 0; i < lines.size(); ++i)
-        lines[i] = QString::number(i + 1).rightJustified(3) + u"  "_s + lines[i].left(kLongestLine).replace(u'\t', u"    "_s) +
-                   (lines[i].size() > kLongestLine ? u"…"_s : QString());
+    for (int number = 1; number <= lines.size(); ++number) {
+        QString &line = lines[number - 1];
+        const bool isMarked = markedLines.contains(number);
+        line = feedbackText(QString::number(number).rightJustified(3) + (isMarked ? u"▸ "_s : u"  "_s) +
+                            line.left(kLongestLine).replace(u'\t', u"    "_s) + (line.size() > kLongestLine ? u"…"_s : QString()));
+        if (isMarked)
+            line = u"<mark>%1</mark>"_s.arg(line);
+    }
     return lines.join(u'\n') + (isCut ? u"\n…"_s : QString());
 }
 
@@ -103,11 +110,11 @@ QByteArray feedbackPage(const GradeRecord &record)
                                                                        feedbackText(comment));
     if (isTested && !edit.isEmpty())
         verdict += u"<h2>%1</h2>\n"_s.arg(feedbackText(ProgramText::tr("Test results")));
-    QList<GradeSection> sections = isTested ? record.sections : QList<GradeSection>();
-    if (const QString code = numberedCode(record.code); !code.isEmpty())
-        sections.append({inOneLine(record.mainFile), code});
-    for (const GradeSection &section : std::as_const(sections))
-        details += u"<h2>%1</h2>\n<pre>%2</pre>\n"_s.arg(feedbackText(section.heading), feedbackText(section.text));
+    const QString block = u"<h2>%1</h2>\n<pre>%2</pre>\n"_s;
+    for (const GradeSection &section : isTested ? record.sections : QList<GradeSection>())
+        details += block.arg(feedbackText(section.heading), feedbackText(section.text));
+    if (const QString code = numberedCode(record.code, record.failureLines); !code.isEmpty())
+        details += block.arg(feedbackText(inOneLine(record.mainFile)), code);
     const QString title = ProgramText::tr("Feedback for %1").arg(record.student);
     const QByteArray id = record.id.isEmpty() ? QByteArray() : kIdPrefix + record.id.toUtf8().toHex() + " -->\n";
     return kFeedbackHeader + id +

@@ -4,7 +4,7 @@
 #include "classroom/grading/mainfile.h"
 #include "classroom/grading/rulecredit.h"
 #include "classroom/grading/safenames.h"
-#include "handlers/report/diagnosis.h"
+#include "handlers/report/failurereport.h"
 #include "handlers/report/programtext.h"
 #include "support/i18n/contexts.h"
 
@@ -23,14 +23,12 @@ QList<int> failureLinesOf(const Grade &grade)
 {
     QList<std::optional<SourceLine>> places;
     if (const auto &trouble = grade.report.trouble)
-        places = {exceptionLine(trouble->end.errorOutput), trouble->end.lastLine};
-    QList<int> lines;
-    if (const QList<ProgramFailure> failures = grade.report.failures(); !failures.isEmpty()) {
-        for (const ExecutedStep &step : failures.constFirst().steps)
-            places << step.source;
-        if (const auto cause = diagnosisOf(failures.constFirst()).source)
-            places = {cause};
+        places << exceptionLine(trouble->end.errorOutput);
+    for (const CheckResult &result : grade.report.checks) {
+        if (!result.failures.isEmpty())
+            places << FailureReport::of(result.failures.constFirst()).lineAtFault;
     }
+    QList<int> lines;
     const QString mainFile = u'/' + safeRelativePath(runnablePath(grade.mainFile, true));
     for (const auto &place : std::as_const(places)) {
         if (place && QString(u'/' + QDir::fromNativeSeparators(place->file)).endsWith(mainFile) && !lines.contains(place->line))

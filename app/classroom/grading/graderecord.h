@@ -28,7 +28,7 @@ struct GradeRecord
     QList<GradeSection> sections = {};
     QString mainFile = {};
     QByteArray code = {};
-    QList<int> failureLines = {}; ///< The lines of the main file that the first failure names.
+    QList<int> failureLines = {}; ///< The lines at fault in the main file. Up to 1.3, also those of injected faults.
     int checkerRevision = kCheckerRevision;
     TeacherEdit edit = {};
     bool hasOutdatedEdit = false; ///< The teacher has reviewed another version of the submission.

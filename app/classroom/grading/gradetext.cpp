@@ -5,7 +5,7 @@
 #include "course/progress/handinfile.h"
 #include "handlers/checks/programstage.h"
 #include "handlers/report/failureadvice.h"
-#include "handlers/report/failuretext.h"
+#include "handlers/report/failurereport.h"
 #include "handlers/report/programtext.h"
 #include "model/design/request.h"
 #include "support/i18n/contexts.h"
@@ -121,8 +121,8 @@ QString omissionText(const ProgramReport &report)
 QString failedCheckText(const ProgramFailure &failure)
 {
     const TraceEntry *error = failure.codingError();
-    return ProgramText::tr("Check “%1” failed: %2.")
-        .arg(programCheckId(failure.check), error ? error->text : failureWords(failure));
+    return ProgramText::tr("Check “%1” failed: %2")
+        .arg(programCheckId(failure.check), error ? error->text + u'.' : FailureReport::of(failure).headline);
 }
 
 /// What became of the files that were not graded.
@@ -197,7 +197,7 @@ QList<GradeSection> checkSections(const ProgramReport &report)
     for (const CheckResult &result : report.checks) {
         const ProgramStage stage = report.assignment->stageOf(result.check);
         const qsizetype rule = report.assignment->ruleOf(result.check);
-        const QString details = checkDetails(result).join(u'\n');
+        const QString details = checkDetails(result, false).join(u'\n'); // The reader of a page may not have the lessons.
         const QString title = rule < 0 ? programStageTitle(stage) : ProgramText::tr("Rule %1").arg(rule + 1);
         const auto status = rule < 0 ? stageStatus(report, stage) : ruleStatus(report.checks, report.assignment->rules[rule]);
         if (result.status == CheckResult::Status::Failed) {

@@ -26,6 +26,7 @@ enum class ProgramWarning {
     NoJitter,
     WaitsShrink,
     WallClockDeadline,
+    RaceWalSwitch,
 };
 
 /// By the ID of the coding stage. No list is empty.

@@ -41,7 +41,6 @@ struct ProgramStep
     int timedOutLock = -1;          ///< Kill: this lock request times out first, as in LockTimeout.
     bool mayBeRefused = false;      ///< Send: a value is so unusual that the program may reject the request and change nothing.
     bool hasIdleConnection = false; ///< Observations: another connection has the database open.
-    bool withholdsFix = false;      ///< PowerCut: its description does not name the fix, which the course leaves to its hints.
     EntryPoint entry = EntryPoint::Submit, rivalEntry = EntryPoint::Submit;
     ServiceFault service = {};
     /// One process calls the entry point this often. Each call becomes an ExecutedStep, whose `point` is its number from 1.

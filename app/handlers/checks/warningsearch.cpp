@@ -37,16 +37,20 @@ void addRaceErrors(const QList<ProgramRun> &runs, WarningSet &warnings)
 {
     constexpr auto kAnyCase = QRegularExpression::CaseInsensitiveOption;
     static const QRegularExpression locksFirst(uR"(^\s*BEGIN\s+(IMMEDIATE|EXCLUSIVE))"_s, kAnyCase),
-        setsJournal(uR"(^\s*PRAGMA\s+(\w+\.)?journal_mode)"_s, kAnyCase), usesTables(uR"(^\s*(BEGIN|SELECT|INSERT))"_s, kAnyCase);
+        selectsWal(uR"(^\s*PRAGMA\s+(\w+\.)?journal_mode\W+WAL)"_s, kAnyCase);
     const bool triesToWait = std::ranges::any_of(runs, [](const ProgramRun &run) { return hasStatement(run, locksFirst); });
     for (const ProgramRun &run : runs) {
-        // Switching to WAL can fail at once, but it happens only once in the life of a database.
-        if (run.exchange.hasResult() || (hasStatement(run, setsJournal) && !hasStatement(run, usesTables)))
+        if (run.exchange.hasResult())
             continue;
         QString errors = QString::fromUtf8(run.end.errorOutput);
         for (const TraceEntry &entry : run.end.trace)
             errors += entry.kind == TraceEntry::Kind::CaughtError ? entry.text : QString();
-        if (errors.contains(u"database is locked"))
+        const auto last = std::find_if(run.end.trace.crbegin(), run.end.trace.crend(),
+                                       [](const TraceEntry &one) { return one.kind == TraceEntry::Kind::Statement; });
+        const bool isLocked = errors.contains(u"database is locked");
+        if (isLocked && last != run.end.trace.crend() && last->text.contains(selectsWal))
+            warnings.insert(ProgramWarning::RaceWalSwitch);
+        else if (isLocked)
             warnings.insert(triesToWait ? ProgramWarning::RaceShortTimeout : ProgramWarning::RaceLockError);
         else if (errors.contains(u"constraint failed"))
             warnings.insert(ProgramWarning::RaceConstraintError);

@@ -67,6 +67,7 @@ bool InteractiveLog::readTables(const FolderState &files, qsizetype attempt)
     m_files = files;
     const requestfile::Contents before = std::exchange(m_contents, *contents);
     if (attempt >= 0) {
+        m_run.attempts[attempt].contents = m_contents;
         m_run.attempts[attempt].addedJobs += m_contents.jobs.size() - before.jobs.size();
         m_run.attempts[attempt].addedRecords += m_contents.records - before.records;
     }

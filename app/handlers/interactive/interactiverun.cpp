@@ -1,11 +1,12 @@
 #include "handlers/interactive/interactiverun.h"
 
 #include "handlers/interactive/uncommittedrows.h"
-#include "handlers/report/failuretext.h"
+#include "handlers/report/runtext.h"
 #include "handlers/report/traceevents.h"
 #include "support/i18n/contexts.h"
 
 #include <algorithm>
+#include <limits>
 #include <vector>
 
 namespace retrylab {
@@ -173,6 +174,28 @@ QList<Exchange> InteractiveRun::exchanges(qsizetype count) const
     for (const Attempt &attempt : attempts.first(count))
         all << attempt.exchange;
     return all;
+}
+
+ProgramFailure InteractiveRun::counterexample() const
+{
+    const Failure found = failure.value_or(Failure());
+    ProgramFailure example{.violation = found.violation, .steps = {}, .assignment = assignment};
+    for (const Attempt &attempt : attempts.first(found.lastAttempt + 1)) {
+        ProgramRun run{attempt.exchange, attempt.status.end};
+        run.end.trace = attempt.status.progress.trace;
+        ExecutedStep step{{.request = run.exchange.request, .entry = run.exchange.entry}, {}, {{run}, {}, attempt.contents}};
+        // Nothing has shrunk this history, so a kill counts only if it left something for this retry to find.
+        if (&attempt == killedBeforeRetry() && (attempt.addedJobs != attempt.addedRecords || !run.exchange.calls.isEmpty())) {
+            step.step.kind = ProgramStep::Kind::Kill;
+            step.result.call = std::numeric_limits<int>::max();
+            step.source = attempt.status.wasKilledBeforeLine ? attempt.status.progress.line : std::nullopt;
+        }
+        example.steps << step;
+    }
+    example.steps.last().result.contents = found.contents;
+    if (isRace())
+        example.steps.last().step.kind = ProgramStep::Kind::Race;
+    return example;
 }
 
 Playback InteractiveRun::playback() const

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "handlers/checks/specification.h"
+#include "handlers/checks/programreport.h"
 #include "handlers/interactive/steppedprocess.h"
 #include "handlers/report/playback.h"
 
@@ -25,6 +25,7 @@ struct InteractiveRun
         qint64 addedJobs = 0, addedRecords = 0; ///< The rows that it committed.
         int steppedLine = 0;                    ///< Where it was paused before its latest step.
         int number = 0;                         ///< What the user sees. It counts all processes, from 1.
+        requestfile::Contents contents = {};    ///< After its latest commit.
 
         bool hasEnded() const { return status.state == SteppedProcess::State::Ended; }
         bool wasKilled() const;
@@ -66,6 +67,8 @@ struct InteractiveRun
     QList<Exchange> exchanges(qsizetype count) const;
     bool isRace() const { return attempts.size() - firstCurrent > 1; }
     bool hasCurrentFailure() const { return failure && failure->firstAttempt == firstCurrent; }
+    /// The attempts so far as a counterexample. Requires hasCurrentFailure().
+    ProgramFailure counterexample() const;
     /// Texts are in the current language.
     Playback playback() const;
 };

@@ -1,9 +1,9 @@
 #include "handlers/report/diagnosis.h"
 
 #include "handlers/report/faultdiagnosis.h"
+#include "handlers/report/replydiagnosis.h"
 #include "handlers/report/requestdiagnosis.h"
-#include "handlers/report/servicediagnosis.h"
-#include "handlers/report/servicefailure.h"
+#include "support/i18n/contexts.h"
 
 #include <algorithm>
 
@@ -26,41 +26,37 @@ QString lessonForKill(const ProgramFailure &failure)
     return isHalfDone || leavesOwnFile ? u"80-where-did-it-crash"_s : QString();
 }
 
-/// For a failure whose cause has no line, as in a program that the Python runner does not follow.
-QString lessonForSymptom(const ProgramFailure &failure)
+/// For a failure whose cause is unknown, as in a program that the Python runner does not follow.
+ProgramDiagnosis adviceForSymptom(const ProgramFailure &failure)
 {
     const ProgramStep &cause = failure.cause().step;
     const Violation &violation = failure.violation;
-    if (cause.kind == ProgramStep::Kind::PowerCut)
-        return u"10-power-cut"_s;
     if (failure.codingError() || failure.check == ProgramCheck::SpecialText)
         return {};
     if (cause.kind == ProgramStep::Kind::Kill)
-        return lessonForKill(failure);
+        return {.lesson = lessonForKill(failure)};
     if (!std::ranges::all_of(failure.steps, &ProgramStep::runsProgram, &ExecutedStep::step))
         return {}; // Retention is taught after the handler's stages.
     const std::optional<Reply> reply = violation.exchange ? violation.exchange->reply : std::nullopt;
     if (!reply || (cause.isFault() && !(cause.isRace() && reply->kind == ReplyKind::Replay)))
         return {};
     if (violation.expected == Violation::Expected::Conflict && reply->acknowledges())
-        return u"02-other-payload"_s;
+        return {.remedy = ProgramText::tr("If the key has a record, compare its whole payload with the new one, and reply "
+                                          "PAYLOAD_CONFLICT if they differ."),
+                .lesson = u"02-other-payload"_s};
     const auto isRetry = [&cause](const ExecutedStep &one) { return one.step.request == cause.request; };
     const bool missesRetry = violation.expected == Violation::Expected::Replay && reply->kind == ReplyKind::New;
-    return missesRetry && std::ranges::all_of(failure.steps, isRetry) ? u"01-first-request"_s : QString();
+    return {.lesson = missesRetry && std::ranges::all_of(failure.steps, isRetry) ? u"01-first-request"_s : QString()};
 }
 
 } // namespace
 
 ProgramDiagnosis diagnosisOf(const ProgramFailure &failure)
 {
-    if (failure.violation.isAboutService())
-        return serviceDiagnosisOf(failure);
-    if (const auto error = failure.violation.exchange ? serviceErrorText(exchangesOf(failure.steps)) : std::nullopt)
-        return {error->explanation};
-    auto known = faultDiagnosisOf(failure);
+    auto known = replyDiagnosisOf(failure);
     if (!known)
-        known = requestDiagnosisOf(failure);
-    return known.value_or(ProgramDiagnosis{.lesson = lessonForSymptom(failure)});
+        known = failure.cause().step.isFault() ? faultDiagnosisOf(failure) : requestDiagnosisOf(failure);
+    return known ? *known : adviceForSymptom(failure);
 }
 
 } // namespace retrylab

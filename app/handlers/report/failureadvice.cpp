@@ -1,6 +1,6 @@
 #include "handlers/report/failureadvice.h"
 
-#include "handlers/report/failuretext.h"
+#include "handlers/report/runtext.h"
 #include "handlers/report/playback.h"
 #include "handlers/report/tracequery.h"
 #include "support/i18n/contexts.h"
@@ -48,30 +48,6 @@ QString misspeltReply(const ProgramFailure &failure)
                : QString();
 }
 
-QString ineffectiveLevelText(const PowerCutFinding &cut)
-{
-    static const QRegularExpression pragma(uR"(^\s*PRAGMA\s+(?:\w+\.)?synchronous\s*[=(]\W*(\w+))"_s,
-                                           QRegularExpression::CaseInsensitiveOption);
-    static const QStringList levels = u"OFF NORMAL FULL EXTRA"_s.split(u' ');
-    const auto setting = std::find_if(cut.trace.crbegin(), cut.trace.crend(), [](const TraceEntry &one) {
-        return one.kind == TraceEntry::Kind::Statement && one.source && one.text.contains(pragma);
-    });
-    if (!cut.settings || setting == cut.trace.crend())
-        return {};
-    const QString value = pragma.match(setting->text).captured(1).toUpper();
-    const QString level = value.front().isDigit() ? levels.value(value.toInt()) : value;
-    if (!levels.contains(level) ||
-        std::ranges::any_of(cut.settings->levels, [&level](Synchronous one) { return synchronousWord(one) == level; }))
-        return {};
-    const auto isCommit = [](const TraceEntry &one) { return one.kind == TraceEntry::Kind::Unlock; };
-    const bool isTooLate = std::none_of(cut.trace.crbegin(), setting, isCommit) &&
-                           std::any_of(setting, cut.trace.crend(), isCommit) && cut.reply;
-    return (isTooLate ? ProgramText::tr("Line %1 sets synchronous=%2 only after the commit. Set it before BEGIN.")
-                      : ProgramText::tr("Line %1 sets synchronous=%2, but not on the connection that commits. The setting "
-                                        "belongs to one connection, and is not stored in the file."))
-        .arg(QString::number(setting->source.value_or(SourceLine()).line), level);
-}
-
 QString adviceForError(const QString &message)
 {
     return message.contains(u"Safety level may not be changed") || message.contains(u"wal mode from within a transaction")
@@ -94,17 +70,6 @@ QString instantLockErrorAdvice(const QList<TraceEntry> &trace)
                ? ProgramText::tr("SQLite ignores the timeout here: this transaction has already read, so waiting for the write "
                                  "lock could deadlock.")
                : QString();
-}
-
-QString lookupText(const ProgramFailure &failure)
-{
-    const QList<TraceEntry> &trace = failure.lastRun().end.trace;
-    const auto query = std::find_if(trace.crbegin(), trace.crend(),
-                                    [](const TraceEntry &one) { return one.rows && firstWordOf(one.text) == u"SELECT"; });
-    return query == trace.crend() || !failure.violation.exchange || failure.assignment->service ||
-                   failure.steps.constLast().step.isRace()
-               ? QString()
-               : queryResultText(*query);
 }
 
 } // namespace retrylab

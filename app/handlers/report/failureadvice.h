@@ -10,13 +10,9 @@ QString misspeltReply(const ProgramFailure &failure);
 const TraceEntry *earlyReplyOf(const ProgramFailure &failure);
 /// Its line, or 0.
 int lineOfEarlyReply(const ProgramFailure &failure);
-/// What the last lookup before a wrong reply found. Empty if that is unknown.
-QString lookupText(const ProgramFailure &failure);
 /// Why “database is locked” came without a wait. Empty if it did not.
 QString instantLockErrorAdvice(const QList<TraceEntry> &trace);
 /// What to do about an error message of SQLite that does not explain itself. Empty for any other.
 QString adviceForError(const QString &message);
-/// Names the line that sets a synchronous level which was not in effect for the commit. Empty if there is none.
-QString ineffectiveLevelText(const PowerCutFinding &cut);
 
 } // namespace retrylab

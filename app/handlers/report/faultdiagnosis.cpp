@@ -1,13 +1,11 @@
 #include "handlers/report/faultdiagnosis.h"
 
-#include "handlers/report/failureadvice.h"
-#include "handlers/report/failuretext.h"
 #include "handlers/report/playback.h"
+#include "handlers/report/powerdiagnosis.h"
+#include "handlers/report/replydiagnosis.h"
 #include "handlers/report/tracequery.h"
 #include "handlers/tracing/tracerecorder.h"
 #include "support/i18n/contexts.h"
-
-#include <QRegularExpression>
 
 #include <algorithm>
 
@@ -16,8 +14,6 @@ namespace retrylab {
 using namespace Qt::StringLiterals;
 
 namespace {
-
-const QString kInsertsJob = uR"(INSERT\b[^(]*\bjobs\b)"_s;
 
 /// Each rule looks for one mistake, and returns nothing unless the trace shows it.
 class FaultRules
@@ -33,10 +29,9 @@ public:
 
     Finding first() const
     {
-        for (const auto rule : {&FaultRules::earlyReply, &FaultRules::keptLock, &FaultRules::deletedJournal,
-                                &FaultRules::missingJournal, &FaultRules::synchronousLevel, &FaultRules::ignoredBegin,
-                                &FaultRules::commitAfterError, &FaultRules::replyAfterError, &FaultRules::replyAfterTimeout,
-                                &FaultRules::staleLookup, &FaultRules::halfMigration, &FaultRules::halfRequest}) {
+        for (const auto rule : {&FaultRules::keptLock, &FaultRules::deletedJournal, &FaultRules::missingJournal, &FaultRules::powerCut,
+   &FaultRules::ignoredBegin, &FaultRules::commitAfterError, &FaultRules::replyAfterTimeout,
+   &FaultRules::staleLookup, &FaultRules::halfMigration, &FaultRules::halfRequest}) {
             if (Finding found = (this->*rule)())
                 return found;
         }
@@ -45,31 +40,18 @@ public:
 
 private:
     static QString transactionLesson() { return u"80-where-did-it-crash"_s; }
-    static QString powerCutLesson() { return u"10-power-cut"_s; }
 
     bool isKill() const { return m_step.kind == ProgramStep::Kind::Kill; }
     bool failsAtOnce() const { return &m_failure.cause() == &m_failure.steps.constLast(); }
     QList<TraceEntry> beforeFault() const { return m_result.call ? traceBefore(m_trace, *m_result.call) : m_trace; }
-
-    Finding earlyReply() const
-    {
-        if (const TraceEntry *reply = earlyReplyOf(m_failure)) {
-            return {{ProgramText::tr(
-                         "Line %1 prints the reply while the transaction is still open. Reply only after it has committed.")
-                         .arg(lineOfEntry(reply)),
-                     reply->source}};
-        }
-        if (isKill() && failsAtOnce() && m_run.exchange.reply && m_fault == ProgramFault::Lost && m_result.call)
-            return {{ProgramText::tr("The client already had its reply, so it never retries. Reply only after COMMIT.")}};
-        return std::nullopt;
-    }
 
     Finding keptLock() const
     {
         if (!m_result.keepsWriteLock)
             return std::nullopt;
         return {{ProgramText::tr("After the error, the program never finishes and keeps the write lock, which blocks every other "
-                                 "request. Roll back before you try again.")}};
+                                 "request."),
+                 ProgramText::tr("Execute ROLLBACK before you try again.")}};
     }
 
     Finding deletedJournal() const
@@ -82,7 +64,8 @@ private:
                 if (entry.text == u"delete "_s + name && left.files().contains(name)) {
                     return {
                         {ProgramText::tr("The program deletes the -journal or -wal file, which SQLite needs to recover from a "
-                                         "crash. Leave them to SQLite."),
+                                         "crash."),
+                         ProgramText::tr("Leave these files to SQLite."),
                          entry.source}};
                 }
             }
@@ -90,48 +73,23 @@ private:
         return std::nullopt;
     }
 
+    bool writesNoJournal() const
+    {
+        const auto isLogged = [](const FileOp &op) { return op.role == FileRole::Journal || op.role == FileRole::Wal; };
+        return m_step.cut && m_step.cut->lostFiles.isEmpty() && std::ranges::none_of(m_step.cut->loss.trace.ops, isLogged);
+    }
+
     Finding missingJournal() const
     {
         const TraceEntry *pragma = lastStatement(m_trace, uR"(PRAGMA\s+(\w+\.)?journal_mode\W+(OFF|MEMORY))"_s);
-        const bool isInCommit = (isKill() && isKilledDuringLine(m_result)) || (m_step.cut && !m_step.cut->reply);
-        if (!pragma || !isInCommit)
+        if (!writesNoJournal() && !(pragma && isKill() && isKilledDuringLine(m_result)))
             return std::nullopt;
-        return {{ProgramText::tr("Line %1 turns off the journal file, so SQLite cannot roll back a partial commit.")
-                     .arg(lineOfEntry(pragma)),
-                 pragma->source}};
+        return {{ProgramText::tr("The program writes no journal file, so SQLite cannot roll back a partial commit."),
+                 ProgramText::tr("Use PRAGMA journal_mode=DELETE, which is the default, or WAL."),
+                 pragma ? pragma->source : std::nullopt}};
     }
 
-    Finding synchronousLevel() const
-    {
-        const auto &cut = m_step.cut;
-        if (!cut || !cut->lostFiles.isEmpty() || !cut->settings || cut->settings->levels.contains(Synchronous::Extra))
-            return std::nullopt;
-        const auto blame = [](const TraceEntry *pragma, const QString &text) {
-            return Finding({text, pragma->source, powerCutLesson()});
-        };
-        const QString setsLevel = uR"(PRAGMA\s+(\w+\.)?synchronous\s*[=(])"_s;
-        const TraceEntry *setting = lastStatement(m_trace, setsLevel);
-        if (const QString text = ineffectiveLevelText(*cut); setting && !text.isEmpty())
-            return blame(setting, text);
-        const QString misspellsName = uR"(PRAGMA\s+(\w+\.)?+(?!synchronous\b)(s[iy]n?c\w*\s*[=(]|\w+\s*[=(]\W*EXTRA\b))"_s;
-        if (const TraceEntry *misspelt = lastStatement(m_trace, misspellsName))
-            return blame(misspelt,
-                         ProgramText::tr("Line %1 misspells “synchronous”, so SQLite ignores it.").arg(lineOfEntry(misspelt)));
-        if (!setting) {
-            const ExecutedStep &first = m_failure.steps.constFirst();
-            const TraceEntry *earlier = lastStatement(first.result.runs.constLast().end.trace, setsLevel);
-            if (!earlier || first.step.cut)
-                return std::nullopt;
-            return blame(earlier, ProgramText::tr("PRAGMA synchronous is not stored in the file. Set it on every connection."));
-        }
-        if (setting != lastStatement(m_trace, setsLevel + uR"(\W*(OFF|NORMAL|FULL|EXTRA|ON|NO|YES|TRUE|FALSE|\d+)\b)"_s))
-            return blame(
-                setting,
-                ProgramText::tr("Line %1 sets an unknown level, which SQLite treats as NORMAL.").arg(lineOfEntry(setting)));
-        if (m_step.withholdsFix)
-            return std::nullopt;
-        return blame(setting, ProgramText::tr("Line %1 sets the synchronous level.").arg(lineOfEntry(setting)));
-    }
+    Finding powerCut() const { return m_step.cut ? Finding(powerDiagnosisOf(m_failure, *m_step.cut)) : std::nullopt; }
 
     Finding ignoredBegin() const
     {
@@ -139,10 +97,8 @@ private:
         if (!m_result.timedOut || !begin || !error || error->source != begin->source || error->order < begin->order ||
             !lastStatement(entriesAfter(m_trace, *error), u"INSERT"_s))
             return std::nullopt;
-        return {
-            {ProgramText::tr("If BEGIN fails, do not carry on without a transaction. Exit without a final reply, and the client "
-                             "will retry."),
-             begin->source, transactionLesson()}};
+        return {{ProgramText::tr("BEGIN failed, and the program continued without a transaction."), remedyForError(), {},
+                 transactionLesson()}};
     }
 
     Finding commitAfterError() const
@@ -153,31 +109,8 @@ private:
         const TraceEntry *commit = lastStatement(after, u"COMMIT|END"_s);
         if (!commit || !endsInTransaction(before) || lastStatement(entriesBefore(after, *commit), u"ROLLBACK"_s))
             return std::nullopt;
-        return {
-            {ProgramText::tr("Line %1 committed after the error.").arg(lineOfEntry(commit)) + u' ' +
-                 ProgramText::tr("A failed statement does not undo the earlier ones. After an error, execute ROLLBACK instead of "
-                                 "COMMIT, and give no final reply."),
-             commit->source}};
-    }
-
-    /// The wrong reply follows an error of SQLite, with no attempt to do the work again.
-    Finding replyAfterError() const
-    {
-        static const QRegularExpression fromSqlite(u"^(Operational|Integrity|Database)Error"_s);
-        const auto &wrong = m_failure.violation.exchange;
-        for (const ProgramRun &run : m_result.runs) {
-            const TraceEntry *error = lastCaughtError(run.end.trace);
-            const bool isWrong = run.exchange.reply &&
-                                 (wrong ? wrong->reply == run.exchange.reply : m_fault == ProgramFault::Lost);
-            if (!failsAtOnce() || m_step.cut || !isWrong || !error || !error->text.contains(fromSqlite) ||
-                lastStatement(entriesAfter(run.end.trace, *error), uR"((?!ROLLBACK)\w)"_s))
-                continue;
-            return {{caughtErrorText(*error) + u' ' +
-                         ProgramText::tr("It still replied %1. Exit without a final reply, and the client will retry.")
-                             .arg(replyText(run.exchange.reply)),
-                     error->source}};
-        }
-        return std::nullopt;
+        return {{ProgramText::tr("The transaction was committed after an error, with only some of its writes."), remedyForError(),
+                 isInErrorHandler(m_failure, commit->source) ? commit->source : std::nullopt}};
     }
 
     Finding replyAfterTimeout() const
@@ -185,12 +118,9 @@ private:
         const std::optional<Reply> &reply = m_run.exchange.reply;
         if (!m_step.isLockWait() || !m_result.timedOut || !failsAtOnce() || !reply)
             return std::nullopt;
-        if (reply->kind == ReplyKind::PayloadConflict)
-            return {
-                {ProgramText::tr("A busy database is not a conflict. Exit without a final reply, and the client will retry.")}};
-        if (m_fault != ProgramFault::Lost)
+        if (reply->kind != ReplyKind::PayloadConflict && m_fault != ProgramFault::Lost)
             return std::nullopt;
-        return {{ProgramText::tr("After an error, roll back before you try again, and reply only after COMMIT has succeeded.")}};
+        return {{.remedy = remedyForError()}};
     }
 
     /// The paused process inserted its job on the strength of a lookup that was not in the same transaction.
@@ -213,7 +143,9 @@ private:
         const QString text = ProgramText::tr(
                                  "The query at line %1 ran before the pause, so it missed the second process’s changes.")
                                  .arg(lineOfEntry(lookup));
-        return {{commit ? text + u' ' + previousCommitText(*commit) : text, lookup->source, u"25-look-up-too-early"_s}};
+        return {{commit ? text + u' ' + previousCommitText(*commit) : text,
+                 ProgramText::tr("Execute BEGIN IMMEDIATE before the lookup, and commit only after the last INSERT."),
+                 commit ? std::nullopt : lookup->source, u"25-look-up-too-early"_s}};
     }
 
     static QString previousCommitText(const TraceEntry &commit)
@@ -256,7 +188,7 @@ private:
         if (!committer || !QStringList{u"ALTER"_s, u"CREATE"_s}.contains(firstWordOf(committer->text)) ||
             !m_failure.codingError() || !m_failure.lastRun().end.errorOutput.contains("OperationalError"))
             return std::nullopt;
-        return {{autocommitText(*committer), committer->source}};
+        return {{autocommitText(*committer), ProgramText::tr("Check and change the schema in one transaction.")}};
     }
 
     Finding halfRequest() const
@@ -270,15 +202,17 @@ private:
         const QList<TraceEntry> committed = entriesBefore(m_trace, *committer) << *committer;
         if (!lastStatement(committed, lacksRecord ? kInsertsJob : uR"((INSERT|REPLACE)\b[^(]*\brequests\b)"_s))
             return std::nullopt;
-        QString text = (lacksRecord
-                            ? ProgramText::tr(
-                                  "Line %1 had already committed the job, but no record, so the retry inserted another.")
-                            : ProgramText::tr(
-                                  "Line %1 had already committed the record, but no job, and the retry did not create one."))
-                           .arg(lineOfEntry(&*committer));
-        if (QStringList{u"INSERT"_s, u"REPLACE"_s}.contains(firstWordOf(committer->text)))
-            text += u' ' + autocommitText(*committer);
-        return {{text, committer->source, m_fault == ProgramFault::Lost ? u"42-a-record-of-nothing"_s : transactionLesson()}};
+        const QString half = lacksRecord
+                                 ? ProgramText::tr("The job was committed without its record, so the retry inserted another.")
+                                 : ProgramText::tr("The record was committed without its job, and the retry did not create one.");
+        const bool isAutocommit = QStringList{u"INSERT"_s, u"REPLACE"_s}.contains(firstWordOf(committer->text));
+        // A COMMIT is too early only if the program still had something to write.
+        const TraceEntry *interrupted = interruptedStatement(m_result);
+        const bool isTooEarly = !isAutocommit && (!interrupted || interrupted->order != committer->order);
+        return {{isAutocommit ? half + u' ' + autocommitText(*committer) : half,
+                 ProgramText::tr("Insert the job and its record in one transaction: BEGIN before both, and COMMIT after both."),
+                 isTooEarly ? committer->source : std::nullopt,
+                 m_fault == ProgramFault::Lost ? u"42-a-record-of-nothing"_s : transactionLesson()}};
     }
 
     const ProgramFailure &m_failure;
@@ -293,7 +227,7 @@ private:
 
 std::optional<ProgramDiagnosis> faultDiagnosisOf(const ProgramFailure &failure)
 {
-    return failure.cause().step.isFault() ? FaultRules(failure).first() : std::nullopt;
+    return FaultRules(failure).first();
 }
 
 } // namespace retrylab

@@ -1,7 +1,7 @@
 #include "handlers/report/junitreport.h"
 
 #include "export/sheet/sheet.h"
-#include "handlers/report/failuretext.h"
+#include "handlers/report/failurereport.h"
 #include "handlers/report/programtext.h"
 
 #include <QXmlStreamWriter>
@@ -42,8 +42,7 @@ QList<JunitCase> junitCases(const ProgramReport &report)
         if (result.status == CheckResult::Status::Passed) {
             all.append({&result, {}, {}});
         } else if (result.status == CheckResult::Status::Failed) {
-            const QString fault = failureWords(result.failures.constFirst());
-            all.append({&result, u"failure"_s, checkResultTitle(result) + u": "_s + fault});
+            all.append({&result, u"failure"_s, FailureReport::of(result.failures.constFirst()).headline});
         } else if (!error.isEmpty()) {
             all.append({&result, u"error"_s, std::exchange(error, {})});
         } else {

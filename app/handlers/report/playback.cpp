@@ -1,7 +1,7 @@
 #include "handlers/report/playback.h"
 
 #include "handlers/report/blamedwrite.h"
-#include "handlers/report/failuretext.h"
+#include "handlers/report/runtext.h"
 #include "handlers/report/traceevents.h"
 #include "handlers/tracing/tracerecorder.h"
 #include "storage/labfile/scratchfolder.h"
@@ -36,10 +36,10 @@ using PendingEvents = std::multimap<quint64, PendingEvent>;
 class ProcessEvents
 {
 public:
-    ProcessEvents(PendingEvents &events, const ExecutedStep &executed, int process, const Assignment &assignment)
+    ProcessEvents(PendingEvents &events, const ExecutedStep &executed, int process, const Assignment &assignment, int maxEvents)
         : m_events(events), m_executed(executed), m_process(process),
           m_run(process == 0 ? executed.result.runs.constLast() : executed.result.runs.constFirst()),
-          m_trace(process, m_run.exchange.entry, assignment)
+          m_trace(process, m_run.exchange.entry, assignment, maxEvents)
     {
     }
 
@@ -136,7 +136,7 @@ private:
     TraceEvents m_trace;
 };
 
-PendingEvents eventsOf(const ExecutedStep &executed, const Assignment &assignment)
+PendingEvents pendingEventsOf(const ExecutedStep &executed, const Assignment &assignment, int maxEvents)
 {
     PendingEvents events;
     if (!executed.step.runsProgram()) {
@@ -147,7 +147,7 @@ PendingEvents eventsOf(const ExecutedStep &executed, const Assignment &assignmen
         return events;
     }
     if (!executed.step.isRace()) {
-        ProcessEvents(events, executed, 0, assignment).collect(0, 0, 0);
+        ProcessEvents(events, executed, 0, assignment, maxEvents).collect(0, 0, 0);
         return events;
     }
     // The second process starts after the entries that precede the pause, and runs until the first continues.
@@ -159,8 +159,8 @@ PendingEvents eventsOf(const ExecutedStep &executed, const Assignment &assignmen
         pause = first[before - 1].order;
     if (before < first.size())
         resume = first[before].order;
-    ProcessEvents(events, executed, 0, assignment).collect(0, pause, resume);
-    ProcessEvents(events, executed, 1, assignment).collect(pause, 0, 0);
+    ProcessEvents(events, executed, 0, assignment, maxEvents).collect(0, pause, resume);
+    ProcessEvents(events, executed, 1, assignment, maxEvents).collect(pause, 0, 0);
     return events;
 }
 
@@ -178,7 +178,7 @@ public:
         qsizetype writeEvent = -1;
         for (const ExecutedStep &step : steps) {
             m_lastStepStart = m_playback.events.size();
-            for (const auto &[key, pending] : eventsOf(step, *m_playback.assignment)) {
+            for (const auto &[key, pending] : pendingEventsOf(step, *m_playback.assignment, Playback::maxEventsOfProcess)) {
                 if (write && &step == &steps[write->step] && key >= write->statement.order && writeEvent < 0 &&
                     pending.event.kind == PlaybackKind::Statement && pending.event.source == write->statement.source)
                     writeEvent = m_playback.events.size();
@@ -263,6 +263,16 @@ Result<Playback> Playback::of(const QList<ExecutedStep> &steps, const std::optio
                               const Assignment &assignment)
 {
     return PlaybackBuilder(assignment).build(steps, violation);
+}
+
+QList<Playback::Event> Playback::eventsOf(const ExecutedStep &executed, const Assignment &assignment, int maxEvents)
+{
+    QList<Event> all;
+    for (const auto &[key, pending] : pendingEventsOf(executed, assignment, maxEvents)) {
+        if (pending.event.kind != PlaybackKind::Commit) // It may be a rollback.
+            all << pending.event;
+    }
+    return all;
 }
 
 void Playback::append(const Event &event)

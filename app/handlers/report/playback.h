@@ -8,6 +8,8 @@ namespace retrylab {
 /// A history of a user's program as one list of events, for stepping through it.
 struct Playback
 {
+    static constexpr int maxEventsOfProcess = 60;
+
     struct UncommittedRow
     {
         QString table;
@@ -65,6 +67,8 @@ struct Playback
     /// Reads the tables in a temporary folder. Blocks. Texts are in the current language.
     static Result<Playback> of(const QList<ExecutedStep> &steps, const std::optional<Violation> &violation,
                                const Assignment &assignment = handlerAssignment());
+    /// The events of one step, without those that only the tables can show. It reads no file.
+    static QList<Event> eventsOf(const ExecutedStep &executed, const Assignment &assignment, int maxEvents);
     /// A commit that directly follows its statement becomes part of it.
     void append(const Event &event);
     /// Marks what went wrong from this event on: a change of the jobs, a reply, or else the last event.

@@ -1,7 +1,6 @@
 #include "handlers/report/programsheet.h"
 
-#include "handlers/report/diagnosis.h"
-#include "handlers/report/failuretext.h"
+#include "handlers/report/failurereport.h"
 #include "handlers/report/programtext.h"
 #include "storage/labfile/sqlitefile.h"
 #include "support/i18n/contexts.h"
@@ -76,7 +75,7 @@ QVariantList checkFacts(const ProgramReport &report)
                           {u"histories"_s, result.histories},
                           {u"details"_s, checkDetails(result).join(u'\n')}};
         if (!result.failures.isEmpty()) {
-            facts.insert(u"lesson"_s, diagnosisOf(result.failures.constFirst()).lesson);
+            facts.insert(u"lesson"_s, FailureReport::of(result.failures.constFirst()).diagnosis.lesson);
             facts.insert(u"trace"_s, traceFacts(result.failures.constFirst()));
         }
         all << facts;
@@ -135,7 +134,7 @@ Sheet failureSheet(const ProgramReport &report, const ProgramCommand &command)
     QVariantList warnings, appended; // A warning that 1.2 lacked must not move the others.
     for (const CheckResult &result : report.checks) {
         for (const ProgramWarning one : result.warnings)
-            (one == ProgramWarning::WallClockDeadline ? appended : warnings) << QVariantMap{
+            (one >= ProgramWarning::WallClockDeadline ? appended : warnings) << QVariantMap{
                 {u"id"_s, warningId(one)}, {u"check"_s, programCheckId(result.check)}, {u"text"_s, warningText(one)}};
     }
     sheet.facts[u"warnings"_s] = warnings + appended;

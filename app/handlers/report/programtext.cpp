@@ -1,10 +1,14 @@
 #include "handlers/report/programtext.h"
 
+#include "course/lessons/lessonreader.h"
 #include "handlers/report/failureadvice.h"
-#include "handlers/report/failuretext.h"
+#include "handlers/report/failurereport.h"
+#include "handlers/report/failurestory.h"
+#include "handlers/report/runtext.h"
 #include "handlers/tracing/tracerecorder.h"
 #include "model/design/request.h"
 #include "support/i18n/contexts.h"
+#include "support/i18n/language.h"
 
 #include <QFileInfo>
 #include <QLocale>
@@ -162,7 +166,7 @@ QString checkResultTitle(const CheckResult &result)
                : title;
 }
 
-QStringList checkDetails(const CheckResult &result)
+QStringList checkDetails(const CheckResult &result, bool citesLesson)
 {
     if (result.status == CheckResult::Status::NotRun)
         return {reasonText(result)};
@@ -178,7 +182,11 @@ QStringList checkDetails(const CheckResult &result)
         return passedLines(result);
     // The failures of one check nearly always have one cause, so only the first is described.
     const ProgramFailure &first = result.failures.constFirst();
-    return QStringList{ProgramText::tr("Failure: %1").arg(failureWords(first))} + storyOf(first);
+    const QString id = citesLesson ? FailureReport::of(first).diagnosis.lesson : QString();
+    if (id.isEmpty())
+        return storyOf(first);
+    const auto lesson = readLesson(builtInLessons() + u'/' + id);
+    return storyOf(first) << ProgramText::tr("See the lesson “%1”.").arg(lesson ? lesson->proseIn(Language::current()).title : id);
 }
 
 QString checkStatusText(const CheckResult &result)

@@ -10,7 +10,7 @@ QString checkStatusText(const CheckResult &result);  ///< The same, but a pass w
 /// The title of the check, adjusted to what was tested.
 QString checkResultTitle(const CheckResult &result);
 /// A check's failures, its coverage, or the reason why it was not run. One entry per line.
-QStringList checkDetails(const CheckResult &result);
+QStringList checkDetails(const CheckResult &result, bool citesLesson = true);
 /// What a pass does not show. Empty unless the assignment has a service, and was tested completely.
 QString serviceCaveat(const ProgramReport &report);
 /// Nothing if the test has no power cuts.

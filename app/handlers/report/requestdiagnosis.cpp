@@ -2,9 +2,8 @@
 
 #include "handlers/checks/textvariants.h"
 #include "handlers/report/failureadvice.h"
-#include "handlers/report/failuretext.h"
+#include "handlers/report/runtext.h"
 #include "handlers/report/tracequery.h"
-#include "handlers/tracing/tracerecorder.h"
 #include "support/i18n/contexts.h"
 
 #include <QRegularExpression>
@@ -16,6 +15,18 @@ namespace retrylab {
 using namespace Qt::StringLiterals;
 
 namespace {
+
+/// What follows WHERE, without the values. Empty if there is no WHERE.
+QString conditionOf(const TraceEntry &query)
+{
+    static const QRegularExpression value(u"'[^']*'"_s), where(uR"(\bWHERE\b)"_s, QRegularExpression::CaseInsensitiveOption);
+    return QString(query.text).remove(value).section(where, 1).toLower();
+}
+
+bool readsRecords(const TraceEntry &entry)
+{
+    return lastStatement({entry}, uR"(SELECT\b[\s\S]*\bFROM\s+requests\b)"_s) != nullptr;
+}
 
 /// Each rule looks for one mistake, and returns nothing unless the last run shows it.
 class RequestRules
@@ -31,9 +42,9 @@ public:
 
     Finding first() const
     {
-        for (const auto rule : {&RequestRules::endlessLoop, &RequestRules::formattedSql, &RequestRules::invalidReply,
-                                &RequestRules::error, &RequestRules::missingCommit, &RequestRules::confusedKeys,
-                                &RequestRules::falseConflict, &RequestRules::unusualValue}) {
+        for (const auto rule : {&RequestRules::formattedSql, &RequestRules::invalidReply, &RequestRules::missingCommit,
+   &RequestRules::payloadInLookup, &RequestRules::unrecognisedRetry, &RequestRules::confusedKeys,
+   &RequestRules::falseConflict, &RequestRules::unusualValue}) {
             if (Finding found = (this->*rule)())
                 return found;
         }
@@ -64,15 +75,11 @@ private:
         return std::nullopt;
     }
 
-    Finding endlessLoop() const
+    /// Whether the history consists of two requests with one key.
+    bool repeatsKey() const
     {
-        const std::optional<SourceLine> &line = m_run.end.lastLine;
-        if (m_run.endedByItself() || !line)
-            return std::nullopt;
-        const TraceEntry *caught = firstCaughtError(m_trace);
-        return {{ProgramText::tr("The program did not finish. Check for an endless loop at line %1.").arg(line->line) +
-                     (caught ? u' ' + caughtErrorText(*caught) : QString()),
-                 line}};
+        const auto hasKey = [this](const ExecutedStep &one) { return one.step.request.hasSameKey(m_request); };
+        return m_failure.steps.size() == 2 && std::ranges::all_of(m_failure.steps, hasKey);
     }
 
     Finding formattedSql() const
@@ -81,7 +88,8 @@ private:
         const TraceEntry *raised = m_failure.codingError();
         if (m_failure.check != ProgramCheck::SpecialText || !raised || !raised->text.contains(badSyntax))
             return std::nullopt;
-        return {{ProgramText::tr("Pass values to SQL as ? parameters, not as part of the statement’s text."), raised->source}};
+        return {{ProgramText::tr("A quote in a value broke the SQL statement."),
+                 ProgramText::tr("Pass values to SQL as ? parameters, not as part of the statement’s text."), raised->source}};
     }
 
     Finding invalidReply() const
@@ -89,46 +97,75 @@ private:
         const QString printed = misspeltReply(m_failure);
         if (printed.isEmpty())
             return std::nullopt;
-        return {
-            {ProgramText::tr("%1 is not a valid reply. Expected NEW n, REPLAY n or PAYLOAD_CONFLICT.").arg(quotedText(printed)),
-             m_failure.steps.constLast().source}};
-    }
-
-    Finding error() const
-    {
-        const TraceEntry *caught = lastCaughtError(m_trace);
-        const bool isLastAction = caught && !lastStatement(entriesAfter(m_trace, *caught), uR"((?!ROLLBACK)\w)"_s);
-        if (!isLastAction || (m_reply && !m_failure.isUncommitted()))
-            return std::nullopt;
-        return {{caughtErrorText(*caught), caught->source}};
+        // The line that prints or returns the reply may not be the one that composes it.
+        const std::optional<SourceLine> &line = m_failure.steps.constLast().source;
+        const bool composesReply = line && line->text.contains(printed.section(u' ', 0, 0));
+        return {{ProgramText::tr("%1 is not a valid reply.").arg(quotedText(printed)),
+                 ProgramText::tr("A reply is NEW n, REPLAY n or PAYLOAD_CONFLICT."), composesReply ? line : std::nullopt}};
     }
 
     Finding missingCommit() const
     {
-        if (!m_failure.isUncommitted() || !endsInTransaction(m_trace) || !lastStatement(m_trace, u"INSERT"_s))
+        for (const ExecutedStep &executed : m_failure.steps) {
+            const ProgramRun run = executed.result.runs.value(0);
+            if (run.exchange.reply && run.exchange.reply->kind == ReplyKind::New && abandonsWrites(run.end))
+                return missingCommitDiagnosis();
+        }
+        return std::nullopt;
+    }
+
+    /// A request with another payload inserts a job, because no lookup can find the key's record.
+    Finding payloadInLookup() const
+    {
+        static const QRegularExpression matchesPayload(uR"(\band\s+(\w+\.)?payload\s*=|\bpayload\s*=+\s*\??\s*and\b)"_s);
+        const TraceEntry *insert = lastStatement(m_trace, kInsertsJob);
+        if (!insert || !repeatsKey() || m_failure.steps.constFirst().step.request == m_request || m_failure.codingError())
             return std::nullopt;
-        return {
-            {ProgramText::tr("Is COMMIT missing? SQLite rolls back a transaction that is still open when the program exits.")}};
+        QList<TraceEntry> lookups = entriesBefore(m_trace, *insert);
+        lookups.removeIf([](const TraceEntry &one) { return !readsRecords(one); });
+        if (lookups.size() != 1 || !conditionOf(lookups.constFirst()).contains(matchesPayload))
+            return std::nullopt;
+        return {{ProgramText::tr("The query also filters by payload, so it misses the record when the payload differs."),
+                 ProgramText::tr("Look up only the scope and the request ID, and then compare the stored payload."),
+                 lookups.constFirst().source, u"02-other-payload"_s}};
+    }
+
+    Finding unrecognisedRetry() const
+    {
+        const ExecutedStep &first = m_failure.steps.constFirst();
+        const TraceEntry *insert = lastStatement(m_trace, kInsertsJob);
+        if (!insert || !repeatsKey() || first.step.request != m_request || m_failure.codingError() ||
+            !first.result.runs.constLast().exchange.reply)
+            return std::nullopt;
+        const QString remedy = ProgramText::tr("Store a record with each job. Look it up before you insert a job, and reply "
+                                               "REPLAY with its result if it exists.");
+        const QString lesson = u"01-first-request"_s, writesRecord = uR"((INSERT|REPLACE|UPDATE)\b(?![^(]*\bjobs\b))"_s;
+        const bool readsFirst = lastStatement(entriesBefore(m_trace, *insert), u"SELECT|WITH|"_s + writesRecord) != nullptr;
+        if (!readsFirst && m_failure.violation.hasExtraJob())
+            return {{ProgramText::tr("The retry inserts a job without looking up its key."), remedy, {}, lesson}};
+        const bool readsEmptyTable = std::ranges::any_of(m_trace, readsRecords) && first.result.contents.records == 0;
+        if (readsEmptyTable && !lastStatement(first.result.runs.constLast().end.trace, writesRecord))
+            return {{ProgramText::tr("The first attempt stored no record, so the retry finds none."), remedy, {}, lesson}};
+        return std::nullopt;
     }
 
     /// The second of two requests with different keys is taken for the first.
     Finding confusedKeys() const
     {
+        static const QRegularExpression inexact(uR"(\bor\b|\blike\b|[<>])"_s);
         const Request &earlier = m_failure.steps.constFirst().step.request;
         if (m_failure.steps.size() != 2 || earlier.hasSameKey(m_request) || !m_reply || m_reply->kind == ReplyKind::New)
             return std::nullopt;
-        if (m_failure.check == ProgramCheck::SimilarKeys) // The keys may have been changed long before the lookup.
-            return {
-                {ProgramText::tr("These are two different keys. Compare the scope and the request ID separately and exactly.")}};
-        const std::optional<SourceLine> source = lookup() ? lookup()->source : std::nullopt;
-        if (earlier.rid == m_request.rid) {
-            return {{ProgramText::tr(
-                         "The same request ID in another scope is a new request. Look up the scope and the request ID together."),
-                     source}};
-        }
-        return {
-            {ProgramText::tr("Another request ID is a new request, even with the same scope or payload. It needs its own job."),
-             source, u"01-first-request"_s}};
+        // Otherwise, the key may have been changed before the lookup, or stored wrongly.
+        const TraceEntry *query = lookup();
+        const QString condition = query ? conditionOf(*query) : QString();
+        const QRegularExpression column(earlier.rid == m_request.rid ? uR"(\bscope\b)"_s : uR"(\brid\b)"_s);
+        const bool isQueryWrong = query && readsRecords(*query) && (!condition.contains(column) || condition.contains(inexact));
+        return {{ProgramText::tr("%1 and %2 have different keys, but were treated as one request.")
+                     .arg(requestText(earlier), requestText(m_request)),
+                 ProgramText::tr("Store and compare both the scope and the request ID, separately and exactly."),
+                 isQueryWrong ? query->source : std::nullopt,
+                 m_failure.check == ProgramCheck::OtherId ? u"01-first-request"_s : QString()}};
     }
 
     Finding falseConflict() const
@@ -136,20 +173,15 @@ private:
         static const QRegularExpression hashValue(uR"(\d{15})"_s);
         if (m_failure.check != ProgramCheck::Replay || !m_reply || m_reply->kind != ReplyKind::PayloadConflict)
             return std::nullopt;
-        const QString text = ProgramText::tr("The retry has the same payload, so it is not a conflict.");
+        const QString remedy = ProgramText::tr("Store the payload itself, and compare that column with the new payload by == or !=.");
         const QString found = lookup() ? lookup()->rows.value_or(QStringList()).join(u' ') : QString();
-        const auto identity = lineMatching(uR"(\bis\s+(not\s+)?+(?!None\b|True\b|False\b)\w)"_s, lineOfEntry(lookup()));
-        if (identity && found.contains(m_request.payload)) {
-            return {{ProgramText::tr("Line %1 tests identity with “is”. Values are compared with == or !=.").arg(identity->line) +
-                         u' ' + text,
-                     identity}};
-        }
-        if (const auto hash = lineMatching(uR"((?<![\w.])hash\()"_s, 1); hash && found.contains(hashValue)) {
-            return {
-                {ProgramText::tr("Line %1 calls hash(), whose result differs in every process.").arg(hash->line) + u' ' + text,
-                 hash}};
-        }
-        return {{text}};
+        const auto identity = lineMatching(uR"(\bis\s+(not\s+)?+payload\b|\bpayload\s+is\s+(not\s+)?+(?!None\b))"_s,
+                                           lineOfEntry(lookup()));
+        if (identity && found.contains(m_request.payload))
+            return {{ProgramText::tr("Line %1 tests identity with “is”, not equality.").arg(identity->line), remedy, identity}};
+        if (const auto hash = lineMatching(uR"((?<![\w.])hash\()"_s, 1); hash && found.contains(hashValue))
+            return {{ProgramText::tr("Line %1 calls hash(), whose result differs in every process.").arg(hash->line), remedy, hash}};
+        return {{.remedy = remedy}};
     }
 
     Finding unusualValue() const
@@ -157,9 +189,9 @@ private:
         if (m_failure.check != ProgramCheck::SpecialText)
             return std::nullopt;
         if (hasEmptyKey(m_request) && m_failure.violation.hasExtraJob())
-            return {{ProgramText::tr("An empty scope or request ID must be refused, or used as it is.")}};
+            return {{.remedy = ProgramText::tr("An empty scope or request ID must be refused, or used as it is.")}};
         if (!m_reply && (m_request.payload == u"-n" || m_request.rid == u"-n"))
-            return {{ProgramText::tr("An argument that begins with “-” is data here, not an option.")}};
+            return {{.remedy = ProgramText::tr("An argument that begins with “-” is data here, not an option.")}};
         return std::nullopt;
     }
 
@@ -176,8 +208,14 @@ std::optional<ProgramDiagnosis> requestDiagnosisOf(const ProgramFailure &failure
 {
     // Shrinking removes the time zone unless the failure needs it.
     if (failure.steps.constFirst().step.kind == ProgramStep::Kind::TimeZone)
-        return {{ProgramText::tr("Store and compare all times in UTC.")}};
-    return failure.cause().step.isFault() ? std::nullopt : RequestRules(failure).first();
+        return {{.remedy = ProgramText::tr("Store and compare all times in UTC.")}};
+    return RequestRules(failure).first();
+}
+
+ProgramDiagnosis missingCommitDiagnosis()
+{
+    return {ProgramText::tr("The program ends with its transaction still open, so SQLite rolls back its writes."),
+            ProgramText::tr("Execute COMMIT after the last write.")};
 }
 
 } // namespace retrylab

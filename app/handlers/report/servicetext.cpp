@@ -1,6 +1,6 @@
 #include "handlers/report/servicetext.h"
 
-#include "handlers/report/failuretext.h"
+#include "handlers/report/runtext.h"
 #include "support/i18n/contexts.h"
 #include "support/i18n/ordinal.h"
 
@@ -58,20 +58,6 @@ QString serviceCallText(const ServiceCall &call, const Assignment &assignment)
     const QString text = u"%1(), %2 → %3"_s.arg(call.function, serviceKeyText(call.key), outcome) +
                          (call.hasTimedOut() ? u" (Timeout)"_s : QString());
     return assignment.service && assignment.service->forgetsKeys ? clockText(call.startUs) + u' ' + text : text;
-}
-
-QStringList serviceCallLines(const Exchange &exchange, const Assignment &assignment)
-{
-    constexpr qsizetype kFirst = 4, kLast = 2;
-    const qsizetype omitted = exchange.calls.size() - kFirst - kLast;
-    QStringList lines;
-    for (qsizetype i = 0; i < exchange.calls.size(); ++i) {
-        if (omitted < 2 || i < kFirst || i >= kFirst + omitted)
-            lines << serviceCallText(exchange.calls[i], assignment);
-        else if (i == kFirst)
-            lines << ProgramText::tr("… %1 more calls …").arg(omitted);
-    }
-    return lines;
 }
 
 QString effectListText(const QList<Effect> &effects, const Assignment &assignment)

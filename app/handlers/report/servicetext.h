@@ -21,8 +21,6 @@ QString serviceKeyText(const std::optional<QString> &key);
 QString callOutcomeText(const ServiceCall &call, const Assignment &assignment);
 /// The call, its key and its outcome. If keys expire, it begins with the time.
 QString serviceCallText(const ServiceCall &call, const Assignment &assignment);
-/// The same for the calls of a run. Of many, it lists the first and the last ones.
-QStringList serviceCallLines(const Exchange &exchange, const Assignment &assignment);
 QString effectListText(const QList<Effect> &effects, const Assignment &assignment);
 
 /// What the step does to the service, as sentences.

@@ -1,6 +1,6 @@
 #include "handlers/report/traceevents.h"
 
-#include "handlers/report/failuretext.h"
+#include "handlers/report/runtext.h"
 #include "handlers/report/servicetext.h"
 #include "support/i18n/contexts.h"
 
@@ -95,7 +95,7 @@ std::optional<Playback::Event> TraceEvents::eventFor(const TraceEntry &entry, co
     }
     if (entry.kind == Kind::FileOperation || entry.kind == Kind::Output || entry.kind == Kind::Uncommitted)
         return std::nullopt;
-    const bool wasOmitting = std::exchange(m_isOmitting, ++m_count > maxEvents && !isKeptCall(entry, trace));
+    const bool wasOmitting = std::exchange(m_isOmitting, ++m_count > m_maxEvents && !isKeptCall(entry, trace));
     if (m_isOmitting) {
         if (wasOmitting)
             return std::nullopt;

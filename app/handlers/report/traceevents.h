@@ -10,10 +10,9 @@ namespace retrylab {
 class TraceEvents
 {
 public:
-    static constexpr int maxEvents = 60; ///< Not counting commits, new effects, the last call and an uncaught exception.
-
-    TraceEvents(int process, EntryPoint entry, const Assignment &assignment)
-        : m_process(process), m_entry(entry), m_assignment(assignment)
+    /// `maxEvents` does not count commits, new effects, the last call and an uncaught exception.
+    TraceEvents(int process, EntryPoint entry, const Assignment &assignment, int maxEvents = Playback::maxEventsOfProcess)
+        : m_process(process), m_entry(entry), m_assignment(assignment), m_maxEvents(maxEvents)
     {
     }
 
@@ -35,6 +34,7 @@ private:
     int m_process;
     EntryPoint m_entry;
     const Assignment &m_assignment;
+    int m_maxEvents;
     int m_count = 0;
     bool m_isOmitting = false;
     bool m_isInTransaction = false;

@@ -41,4 +41,11 @@ bool endsInTransaction(const QList<TraceEntry> &trace)
     return begin && begin == lastStatement(trace, u"BEGIN|COMMIT|END|ROLLBACK"_s);
 }
 
+bool abandonsWrites(const ProgramEnd &end)
+{
+    const TraceEntry *last = lastStatement(end.trace, u"BEGIN|INSERT|REPLACE|UPDATE|DELETE"_s);
+    return end.reason == ProgramEnd::Reason::Exited && end.code == 0 && endsInTransaction(end.trace) &&
+           last != lastStatement(end.trace, u"BEGIN"_s);
+}
+
 } // namespace retrylab

@@ -6,6 +6,8 @@
 
 namespace retrylab {
 
+inline const QString kInsertsJob = QStringLiteral(R"(INSERT\b[^(]*\bjobs\b)");
+
 /// The last statement that begins with the pattern, in any case. Null if there is none.
 const TraceEntry *lastStatement(const QList<TraceEntry> &trace, const QString &pattern);
 /// 0 for null, or if the line is unknown.
@@ -14,5 +16,7 @@ QList<TraceEntry> entriesAfter(QList<TraceEntry> trace, const TraceEntry &entry)
 QList<TraceEntry> entriesBefore(QList<TraceEntry> trace, const TraceEntry &entry);
 /// Whether a BEGIN is followed by neither COMMIT nor ROLLBACK.
 bool endsInTransaction(const QList<TraceEntry> &trace);
+/// Whether the program exited normally in a transaction that had written.
+bool abandonsWrites(const ProgramEnd &end);
 
 } // namespace retrylab

@@ -1,7 +1,7 @@
 #include "handlers/stages/handlertest.h"
 
 #include "handlers/assignments/assignments.h"
-#include "handlers/report/failuretext.h"
+#include "handlers/report/runtext.h"
 #include "handlers/stages/sourcetext.h"
 #include "handlers/tracing/tracerecorder.h"
 #include "storage/labfile/scratchfolder.h"
@@ -55,14 +55,6 @@ std::optional<ProgramException> exceptionOf(const HandlerTest &test)
     if (caught && caught->source && (hasHung || end.code == 0))
         return ProgramException{caught->source->withText(), ProgramText::tr("%1 (caught by the program)").arg(caught->text)};
     return exceptionOf(end);
-}
-
-void withholdFix(CheckResult &result)
-{
-    for (ProgramFailure &failure : result.failures) {
-        for (ExecutedStep &executed : failure.steps)
-            executed.step.withholdsFix = executed.step.kind == ProgramStep::Kind::PowerCut;
-    }
 }
 
 Request exampleRequest()
@@ -147,11 +139,8 @@ HandlerTest testStage(const QString &code, ProgramStage stage, const TestObserve
     bool hasFailed = false;
     const auto checked = [&](const CheckResult &result) {
         const ProgramStage checkedStage = assignment.stageOf(result.check);
-        if (checkedStage <= stage && observer.checked) {
-            CheckResult shown = result;
-            withholdFix(shown);
-            observer.checked(shown);
-        }
+        if (checkedStage <= stage && observer.checked)
+            observer.checked(result);
         if (result.check == assignment.checksInRunOrder().constFirst()) { // The checker may start over.
             pending = assignment.checksUpTo(stage);
             hasFailed = false;
@@ -169,8 +158,6 @@ HandlerTest testStage(const QString &code, ProgramStage stage, const TestObserve
     options.stop = stop->get_token();
     options.checked = checked;
     HandlerTest test = testInScratchFolder(options);
-    for (CheckResult &result : test.report.checks)
-        withholdFix(result);
     if (test.firstFailure()) // The checker reports the early stop as trouble.
         test.report.trouble.reset();
     if (test.report.trouble && code.contains(u"print(submit(")) // As in the starter.

@@ -1,6 +1,4 @@
-#include "handlers/report/failureheadline.h"
 #include "handlers/report/playback.h"
-#include "handlers/report/servicefailure.h"
 #include "support/i18n/language.h"
 #include "support/labtest.h"
 #include "support/sample.h"
@@ -141,6 +139,14 @@ class TestAssignments : public QObject
 
     QMap<ProgramStage, std::optional<ProgramFailure>> m_starterFailures;
 
+    static FailureReport reportOf(const Violation &violation, const Assignment &assignment, const QList<Exchange> &exchanges)
+    {
+        ProgramFailure failure{.violation = violation, .steps = {}, .assignment = &assignment};
+        for (const Exchange &exchange : exchanges)
+            failure.steps.append({{.request = exchange.request}, {}, {.runs = {{exchange}}}});
+        return FailureReport::of(failure);
+    }
+
 private Q_SLOTS:
     void eachStarterFailsAsItsTaskSays_data()
     {
@@ -165,7 +171,7 @@ private Q_SLOTS:
         const auto failure = failureOfStarter(ProgramStage(stage));
         QVERIFY(failure);
         const ProgramFailure found = failure.value_or(ProgramFailure());
-        QVERIFY2(failureHeadline(found).endsWith(headline), qPrintable(failureHeadline(found)));
+        QVERIFY2(FailureReport::of(found).headline.endsWith(headline), qPrintable(FailureReport::of(found).headline));
         QVERIFY(found.cause().source.value_or(SourceLine()).text.contains(line));
 
         const auto playback = Playback::of(found.steps, found.violation, assignment);
@@ -238,7 +244,7 @@ private Q_SLOTS:
     {
         const QString key = "(__import__('time').strftime('sent on %m-%d'), scope, rid)";
         const QString code = editedSolution(ProgramStage::Payment, chargingUnderLock({"repr((scope, rid))", key}));
-        const QString explanation = failureExplanation(testOneCheck(code, ProgramStage::Payment, "kill").failures().value(0));
+        const QString explanation = FailureReport::of(testOneCheck(code, ProgramStage::Payment, "kill").failures().value(0)).explanation();
         QVERIFY2(explanation.contains("sent on 12-31") && explanation.contains("sent on 01-01"), qPrintable(explanation));
     }
 
@@ -269,10 +275,8 @@ def relay(path):
         const QList<Effect> emails = failure.steps.constLast().result.contents.effects;
         QCOMPARE(emails.size(), 1);
         const QString arrived = emails[0].key.value_or(QString()), lost = arrived == u"1" ? "2" : "1";
-        const QString explanation = failureExplanation(failure);
-        QCOMPARE(expectedText(failure), "one email for each of the jobs 1, 2");
-        QVERIFY2(explanation.contains("only email 1 (key “" + arrived + "”)") &&
-                     explanation.contains("key “" + lost + "” timed out"),
+        const QString explanation = FailureReport::of(failure).explanation();
+        QVERIFY2(!explanation.contains("key “" + arrived + "”") && explanation.contains("key “" + lost + "” timed out"),
                  qPrintable(explanation));
     }
 
@@ -295,7 +299,7 @@ def relay(path):
                                                             : testStage(code, ProgramStage(stage)).report;
         QVERIFY2(failureIds(report).section(u',', 0, 0) == verdict, qPrintable(failureIds(report) + u'\n' + problemsOf(report)));
         const ProgramFailure failure = report.failures().constFirst();
-        QVERIFY(!failureHeadline(failure).isEmpty() && !failureExplanation(failure).isEmpty());
+        QVERIFY(!FailureReport::of(failure).headline.isEmpty() && !FailureReport::of(failure).explanation().isEmpty());
         QVERIFY(failure.steps.size() <= 20);
         QVERIFY(Playback::of(failure.steps, failure.violation, *failure.assignment));
     }
@@ -317,21 +321,21 @@ def relay(path):
         const HistorySample histories({ProgramCheck::ChargeSequences, ProgramCheck::ChargeConflict, ProgramCheck::OrderDeadline,
                                        ProgramCheck::RelayRejection});
         const ProgramFailure rowId = failureOf(ProgramStage::Payment, chargingUnderLock({"repr((scope, rid))", "job"}));
-        QCOMPARE(failureHeadline(rowId), "Two requests use the same key.");
-        QVERIFY(failureExplanation(rowId).contains("rollback"));
+        QCOMPARE(FailureReport::of(rowId).headline, "Two requests use the same key.");
+        QVERIFY(FailureReport::of(rowId).explanation().contains("rollback"));
         const ProgramFailure uncaught = failureOf(ProgramStage::Payment, {"except services.KeyConflict", "except KeyError"});
-        QCOMPARE(failureHeadline(uncaught), "A different payload does not get PAYLOAD_CONFLICT.");
-        QCOMPARE(expectedText(uncaught), "PAYLOAD_CONFLICT");
+        QCOMPARE(FailureReport::of(uncaught).headline, "A different payload does not get PAYLOAD_CONFLICT.");
+        QVERIFY(FailureReport::of(uncaught).diagnosis.remedy.endsWith("reply PAYLOAD_CONFLICT."));
         const ProgramFailure counting = failureOf(
             ProgramStage::Client,
             {"while time.monotonic() < deadline:", "for _ in range(14):", "random.uniform(0, wait)", "wait"});
-        QVERIFY2(failureExplanation(counting).endsWith("Each timeout took 30 s."), qPrintable(failureExplanation(counting)));
+        QVERIFY2(FailureReport::of(counting).diagnosis.cause.endsWith("Each timeout took 30 s."), qPrintable(FailureReport::of(counting).explanation()));
         const auto calls = eventsOf(failureOf(ProgramStage::Outbox, {"            pass\n", "            continue\n"}),
                                     Playback::Event::Kind::Call);
         QCOMPARE(calls.size(), 2);
         QVERIFY(!calls[0].isWrong && calls[1].isWrong);
-        QVERIFY(failureExplanation(failureOf(ProgramStage::Outbox, {"(path, isolation_level=None)", "(path)"}))
-                    .startsWith("Is COMMIT missing?"));
+        QVERIFY(FailureReport::of(failureOf(ProgramStage::Outbox, {"(path, isolation_level=None)", "(path)"})).explanation()
+                    .contains("Execute COMMIT"));
     }
 
     void aFailureShowsTheWriteThatCausedIt_data()
@@ -377,7 +381,7 @@ def relay(path):
         const ProgramFailure
             failure = testOneCheck(editedSolution(ProgramStage::Outbox, edits), ProgramStage::Outbox, check).failures().value(0);
         QVERIFY(!failure.steps.isEmpty());
-        const QString explanation = failureExplanation(failure);
+        const QString explanation = FailureReport::of(failure).explanation();
         QVERIFY2(explanation.contains(cause) && explanation.contains("UPDATE outbox SET " + write), qPrintable(explanation));
         QList<Playback::Event> marked = eventsOf(failure, Playback::Event::Kind::Statement);
         marked.removeIf([](const Playback::Event &one) { return !one.isWrong; });
@@ -389,11 +393,11 @@ def relay(path):
         const QString setting = "    db.execute(\"PRAGMA synchronous=EXTRA\")\n", commit = "db.execute(\"COMMIT\")";
         const QString solution = codeAfterHints(5).replace(setting, "    # Here.\n");
         const QList<std::pair<QString, QString>> programs{
-            {QString(solution).replace("# Here.", "sqlite3.connect(path).execute('PRAGMA synchronous=EXTRA')"), "one connection"},
+            {QString(solution).replace("# Here.", "sqlite3.connect(path).execute('PRAGMA synchronous=EXTRA')"), "another connection"},
             {QString(solution).replace(commit, commit + "; db.execute('PRAGMA synchronous=3')"), "only after the commit"}};
         for (const auto &[code, cause] : programs) {
             const QString story = problemsOf(testOneCheck(code, ProgramStage::PowerCut, "power-cut"));
-            QVERIFY2(story.contains(cause) && !story.contains("Use PRAGMA"), qPrintable(story));
+            QVERIFY2(story.contains(cause) && !story.contains("skips an fsync"), qPrintable(story));
         }
     }
 
@@ -407,11 +411,11 @@ def relay(path):
         jobs[1].id = 3;
         jobs[0].key = jobs[1].key = "k";
         const Violation duplicate = Violation::ofEffects(ProgramFault::DuplicateEffect, jobs);
-        QVERIFY(serviceFailureText(duplicate, clientAssignment(), {earlier, failing}).explanation.endsWith("took 90 s."));
+        QVERIFY(reportOf(duplicate, clientAssignment(), {earlier, failing}).diagnosis.cause.endsWith("took 90 s."));
 
         failing.request.payload = "another";
         failing.calls = {{.outcome = ServiceCall::Outcome::Conflict}};
-        const auto headline = [&] { return serviceErrorText({earlier, failing}).value_or(ServiceErrorText()).headline; };
+        const auto headline = [&] { return reportOf({.exchange = failing}, paymentAssignment(), {earlier, failing}).headline; };
         QCOMPARE(headline(), "A different payload does not get PAYLOAD_CONFLICT.");
         failing.reply.emplace().kind = ReplyKind::PayloadConflict;
         QCOMPARE(headline(), "Two requests use the same key.");
@@ -423,7 +427,7 @@ def relay(path):
             Exchange first{{"s", "1", "a"}, firstReply}, second{{"s", "2", "b"}};
             first.calls = {{.holdsWriteLock = isInTransaction, .key = key}};
             second.calls = {{.outcome = ServiceCall::Outcome::Conflict, .key = key}};
-            return serviceErrorText({first, second}).value_or(ServiceErrorText()).explanation.contains("rollback");
+            return reportOf({.exchange = second}, paymentAssignment(), {first, second}).diagnosis.cause.contains("rollback");
         };
         QVERIFY(blamesRollback("1", {}, true));
         QVERIFY(!blamesRollback("42", {}, true));

@@ -1,5 +1,3 @@
-#include "handlers/report/diagnosis.h"
-#include "handlers/report/failureheadline.h"
 #include "support/labtest.h"
 #include "support/mutants.h"
 #include "support/scoredprograms.h"
@@ -67,7 +65,7 @@ class TestFeedback : public QObject
 
     static QString markedLine(const QString &code, const ProgramFailure &failure)
     {
-        return code.split(u'\n').value(diagnosisOf(failure).source.value_or(SourceLine()).line - 1);
+        return code.split(u'\n').value(FailureReport::of(failure).lineAtFault.value_or(SourceLine()).line - 1);
     }
 
 private Q_SLOTS:
@@ -103,13 +101,16 @@ private Q_SLOTS:
         const ProgramReport report = testOneCheck(code, assignment->stages().constLast(), known[Check]);
         QVERIFY2(!report.failures().isEmpty(), qPrintable(problemsOf(report)));
         const ProgramFailure failure = report.failures().constFirst();
-        const ProgramDiagnosis diagnosis = diagnosisOf(failure);
+        const ProgramDiagnosis diagnosis = FailureReport::of(failure).diagnosis;
         const QByteArray shown = QStringList{known[Mistake], markedLine(code, failure), problemsOf(report)}.join(u'\n').toUtf8();
-        QVERIFY2(isAllowed(diagnosis.text, known[Cause]), shown);
+        QVERIFY2(isAllowed(QString(diagnosis.cause + u' ' + diagnosis.remedy).trimmed(), known[Cause]), shown);
         QVERIFY2(isAllowed(markedLine(code, failure), known[Line]), shown);
         QVERIFY2(isAllowed(diagnosis.lesson, known[Lesson]), shown);
-        QVERIFY2(failureExplanation(failure).startsWith(diagnosis.text), qPrintable(failureExplanation(failure)));
-        QVERIFY2(storyOf(failure).constFirst().startsWith(diagnosis.text), shown);
+        QVERIFY2(diagnosis.cause.isEmpty() ? !diagnosis.source : !diagnosis.remedy.isEmpty(), shown);
+        const QString explanation = FailureReport::of(failure).explanation(), story = storyOf(failure).join(u'\n');
+        QVERIFY2(explanation.startsWith(diagnosis.cause) && explanation.endsWith(diagnosis.remedy), qPrintable(explanation));
+        for (const QString &part : {diagnosis.cause, diagnosis.remedy})
+            QVERIFY2(part.isEmpty() || story.count(part) == 1, shown);
     }
 
     SLOW EXHAUSTIVE void aMisspeltSettingComesFirst()
@@ -118,7 +119,7 @@ private Q_SLOTS:
         const QString code = codeAfterHints(4).replace("synchronous=OFF", "syncronous=EXTRA");
         const ProgramFailure failure = testStage(code, ProgramStage::PowerCut).report.failures().value(0);
         QVERIFY(!failure.steps.isEmpty());
-        QVERIFY2(failureExplanation(failure).section(u'.', 0, 0).contains("misspells"), qPrintable(failureExplanation(failure)));
+        QVERIFY2(FailureReport::of(failure).explanation().section(u'.', 0, 0).contains("misspells"), qPrintable(FailureReport::of(failure).explanation()));
         QVERIFY(markedLine(code, failure).contains("syncronous"));
     }
 
@@ -129,7 +130,7 @@ private Q_SLOTS:
                                              "            (row_id,))",
                                              "db.execute('UPDATE outbox SET sent=1')"});
         const ProgramFailure failure = failureOf(code, ProgramStage::Outbox, "relay-kill");
-        QVERIFY2(failureExplanation(failure).startsWith("The write at line"), qPrintable(failureExplanation(failure)));
+        QVERIFY2(FailureReport::of(failure).explanation().startsWith("The write at line"), qPrintable(FailureReport::of(failure).explanation()));
         QVERIFY(markedLine(code, failure).contains("UPDATE outbox"));
     }
 
@@ -138,7 +139,7 @@ private Q_SLOTS:
         const QString queue = "db.execute(\"INSERT INTO outbox";
         const QString code = editedSolution(ProgramStage::Outbox, {queue, "job == 1 and " + queue});
         const ProgramFailure failure = failureOf(code, ProgramStage::Outbox, "other-keys");
-        QVERIFY2(!failureExplanation(failure).contains("UPDATE"), qPrintable(failureExplanation(failure)));
+        QVERIFY2(!FailureReport::of(failure).explanation().contains("UPDATE"), qPrintable(FailureReport::of(failure).explanation()));
     }
 
     SLOW EXHAUSTIVE void aCheckOfAFaultDoesNotRepeatAFailureWithoutOne()
@@ -164,7 +165,7 @@ private Q_SLOTS:
         const QString code = programNamed("wrong-header-probe.py").first;
         const QString story = storyOf(failureOf(code, ProgramStage::Race, "race-payload")).join(u' ');
         const QRegularExpression order(
-            "is paused.*has to wait, so the first resumes.*second process’s result.*first process’s result");
+            "Process 1: .*is paused.*Process 2: .*waits for a lock.*Process 2: [^ ]* Reply.*Process 1: [^ ]* Reply");
         QVERIFY2(story.contains(order), qPrintable(story));
     }
 };

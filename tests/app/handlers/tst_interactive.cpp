@@ -1,5 +1,5 @@
 #include "handlers/interactive/interactivesession.h"
-#include "handlers/report/failuretext.h"
+#include "handlers/report/runtext.h"
 #include "handlers/stages/handlertest.h"
 #include "support/labtest.h"
 #include "support/programtest.h"

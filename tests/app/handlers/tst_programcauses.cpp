@@ -1,4 +1,3 @@
-#include "handlers/report/failureheadline.h"
 #include "handlers/report/playback.h"
 #include "support/classfolder.h"
 #include "support/labtest.h"
@@ -139,7 +138,7 @@ private Q_SLOTS:
         QCOMPARE(failures.size(), 1);
         const ProgramFailure &failure = failures.constFirst();
         QCOMPARE(failure.cause().source.value_or(SourceLine()).line, 16);
-        QVERIFY(failureExplanation(failure).startsWith("The query at line 13 found ('report', 1)."));
+        QVERIFY(FailureReport::of(failure).explanation().startsWith("The query at line 13 found ('report', 1)."));
         const auto playback = Playback::of(failure.steps, failure.violation);
         QVERIFY(playback && playback->events.constLast().isWrong);
         QCOMPARE(playback->events.constLast().source.value_or(SourceLine()).line, 16);
@@ -185,7 +184,7 @@ private Q_SLOTS:
         QTEST(failureIds(report), "failures");
         QCOMPARE(report.count(Status::Passed) + report.count(Status::Failed), 6);
         for (const ProgramFailure &failure : report.failures()) {
-            QVERIFY(failureExplanation(failure).contains("keeps the write lock"));
+            QVERIFY(FailureReport::of(failure).explanation().contains("keeps the write lock"));
             QVERIFY(Playback::of(failure.steps, failure.violation));
         }
     }

@@ -7,7 +7,7 @@
 #include "handlers/checks/programstage.h"
 #include "handlers/checks/specification.h"
 #include "handlers/checks/textvariants.h"
-#include "handlers/report/failuretext.h"
+#include "handlers/report/runtext.h"
 #include "support/testprogram.h"
 
 #include <QRegularExpression>

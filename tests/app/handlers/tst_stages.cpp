@@ -1,4 +1,3 @@
-#include "handlers/report/failureheadline.h"
 #include "handlers/stages/handlertest.h"
 #include "support/classfolder.h"
 #include "support/labtest.h"
@@ -68,7 +67,7 @@ private Q_SLOTS:
         code.replace("job = db.execute(", "job = run(db,").replace("        db.execute(\n", "        run(db,\n");
         code.replace("print(submit", "def run(db, *arguments):\n    return db.execute(*arguments)\nprint(submit");
         const auto lineOf = [&code](const char *text) { return code.section(text, 0, 0).count(u'\n') + 1; };
-        QCOMPARE(failureHeadline(run(code, ProgramStage::Crash).firstFailure().value_or(ProgramFailure())),
+        QCOMPARE(FailureReport::of(run(code, ProgramStage::Crash).firstFailure().value_or(ProgramFailure())).headline,
                  QString("A crash before line %1 (called from line %2) creates a duplicate job.")
                      .arg(lineOf("return db.execute"))
                      .arg(lineOf("        run(db,")));
@@ -80,7 +79,7 @@ private Q_SLOTS:
         for (const char *level : {"OFF", "FULL"}) {
             const auto failure = run(codeAfterHints(4).replace("OFF", level), ProgramStage::PowerCut).firstFailure();
             QVERIFY(failure);
-            const QString text = failureExplanation(failure.value_or(ProgramFailure())) +
+            const QString text = FailureReport::of(failure.value_or(ProgramFailure())).explanation() +
                                  storyOf(failure.value_or(ProgramFailure())).join(u' ');
             const QString settings = QString("In effect: synchronous=%1, journal_mode=DELETE.").arg(level);
             QVERIFY2(text.contains("had not reached the disk") && text.count(settings) == 2, qPrintable(text));

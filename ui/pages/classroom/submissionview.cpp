@@ -164,7 +164,7 @@ void SubmissionView::showMarks()
 {
     QList<LineMark> marks = m_run->marksIn(QFileInfo(safeRelativePath(runnablePath(m_record.mainFile, true))).fileName());
     for (const int line : m_hasHeadline ? QList<int>() : m_record.failureLines)
-        marks.append({line, LineMark::Kind::Fault, tr("a step of the failing run")});
+        marks.append({line, LineMark::Kind::Fault, tr("cited in the report")});
     m_code->setMarks(marks);
 }
 

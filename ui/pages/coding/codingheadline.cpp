@@ -2,8 +2,8 @@
 
 #include "handlers/assignments/assignments.h"
 #include "handlers/report/failureadvice.h"
-#include "handlers/report/failureheadline.h"
-#include "handlers/report/failuretext.h"
+#include "handlers/report/failurereport.h"
+#include "handlers/report/runtext.h"
 #include "handlers/report/programtext.h"
 #include "handlers/stages/stagetext.h"
 #include "support/base/errorhistory.h"
@@ -31,8 +31,10 @@ QString withAdvice(const QString &message, const ProgramReport &report)
 std::optional<CodingHeadline> problemHeadline(const HandlerTest &test)
 {
     using Tone = CodingHeadline::Tone;
-    if (const auto failure = test.firstFailure())
-        return CodingHeadline{failureHeadline(*failure), failureExplanation(*failure), Tone::Bad};
+    if (const auto failure = test.firstFailure()) {
+        const FailureReport report = FailureReport::of(*failure);
+        return CodingHeadline{report.headline, report.explanation(), Tone::Bad};
+    }
     if (test.report.error)
         return CodingHeadline{CodingHeadlineText::tr("The test could not run."), recordError(*test.report.error), Tone::Warning};
     if (test.report.trouble && test.report.trouble->kind == ProgramError::Kind::Ended)
@@ -120,6 +122,19 @@ CodingHeadline ownProgramHeadline(const HandlerTest &test)
                              skippedStatementsText(test.report), test.report.refusal ? test.report.refusal->text() : QString()};
     return withWarnings({CodingHeadlineText::tr("No check failed."), detail.join(u' ').simplified(), CodingHeadline::Tone::Good},
                         test.report);
+}
+
+QString firstHint(ProgramStage stage, const std::optional<HandlerTest> &test)
+{
+    const auto problem = test && !test->report.error ? problemHeadline(*test) : std::nullopt;
+    if (!test || !problem)
+        return stageText(stage).hints.constFirst();
+    QStringList parts{CodingHeadlineText::tr("In your last test: %1").arg(problem->title), problem->detail};
+    // Without a remedy, the idea of the stage that failed is the best help.
+    const auto failure = test->firstFailure();
+    if (failure && !failure->codingError() && FailureReport::of(*failure).diagnosis.remedy.isEmpty())
+        parts << stageText(failure->assignment->stageOf(failure->check)).hints.constFirst();
+    return parts.join(u' ');
 }
 
 QString stagePosition(ProgramStage stage)

@@ -18,6 +18,8 @@ struct CodingHeadline
 /// `passedBefore` distinguishes a regression from an earlier stage that was skipped.
 CodingHeadline stageHeadline(const HandlerTest &test, ProgramStage stage, const QList<ProgramStage> &passedBefore);
 CodingHeadline ownProgramHeadline(const HandlerTest &test);
+/// It is about what went wrong in the last test, if anything did.
+QString firstHint(ProgramStage stage, const std::optional<HandlerTest> &test);
 /// "Stage 3 of 5: Crash."
 QString stagePosition(ProgramStage stage);
 

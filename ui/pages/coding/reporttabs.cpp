@@ -1,6 +1,6 @@
 #include "pages/coding/reporttabs.h"
 
-#include "handlers/report/failuretext.h"
+#include "handlers/report/runtext.h"
 #include "pages/coding/checklistview.h"
 #include "pages/coding/chipbutton.h"
 #include "pages/coding/resultpane.h"
@@ -75,6 +75,7 @@ void ReportTabs::setOutdated(bool isOutdated)
 void ReportTabs::reset(const Assignment &assignment, const QList<ProgramCheck> &checks)
 {
     m_test.reset();
+    m_task->setLastTest({});
     m_result->showTest({});
     m_checks->reset(assignment, checks);
     refresh();
@@ -89,6 +90,7 @@ void ReportTabs::showTest(const HandlerTest &test, const QList<ExecutedStep> &su
 {
     m_test = test;
     m_survived = survived;
+    m_task->setLastTest(test);
     m_result->showTest(test, survived);
     for (const CheckResult &result : test.report.checks)
         m_checks->addResult(result);

@@ -1,6 +1,6 @@
 #include "pages/coding/resultpane.h"
 
-#include "handlers/report/diagnosis.h"
+#include "handlers/report/failurereport.h"
 #include "handlers/report/playback.h"
 #include "handlers/report/programtext.h"
 #include "pages/coding/playback/playbackmarks.h"
@@ -72,7 +72,7 @@ void ResultPane::showTest(const std::optional<HandlerTest> &test, const QList<Ex
 {
     const auto failure = test ? test->firstFailure() : std::nullopt;
     m_test = test;
-    m_cause = failure ? diagnosisOf(*failure).source : std::nullopt;
+    m_cause = failure ? FailureReport::of(*failure).lineAtFault : std::nullopt;
     m_steps = failure ? failure->steps : survived;
     m_warnings->showWarnings(test && !failure ? test->report.warnings() : QList<ProgramWarning>());
     m_playback.reset();
@@ -118,8 +118,10 @@ QList<LineMark> ResultPane::marksIn(const QString &fileName) const
 {
     const int position = m_playback ? int(m_viewer.position()) : 0;
     QList<LineMark> marks = position > 0 ? playbackMarks(*m_playback, position, fileName) : QList<LineMark>();
-    if (m_cause && m_playback && position == m_playback->events.size() && QFileInfo(m_cause->file).fileName() == fileName)
-        marks = withCauseMark(marks, m_cause->line);
+    if (m_playback && m_playback->violation) {
+        const bool showsCause = m_cause && position == m_playback->events.size() && QFileInfo(m_cause->file).fileName() == fileName;
+        marks = withCauseMark(marks, showsCause ? m_cause : std::nullopt);
+    }
     // Only the Python runner reports exceptions as events.
     const bool isInRun = m_test && m_test->report.tracer == TracerKind::Python && showsRun();
     if (m_test && m_test->exception && !isInRun && QFileInfo(m_test->exception->place.file).fileName() == fileName)

@@ -2,6 +2,7 @@
 
 #include "handlers/assignments/assignments.h"
 #include "handlers/stages/stagetext.h"
+#include "pages/coding/codingheadline.h"
 #include "widgets/codefont.h"
 #include "widgets/screenreader.h"
 #include "widgets/theme.h"
@@ -87,6 +88,18 @@ void TaskView::setFailedEarlier(ProgramStage stage)
     refresh();
 }
 
+void TaskView::setLastTest(const std::optional<HandlerTest> &test)
+{
+    m_lastTest = test;
+    if (shownHints() > 0)
+        refresh();
+}
+
+QString TaskView::hint(ProgramStage stage, int index) const
+{
+    return index == 0 ? firstHint(stage, m_lastTest) : stageText(stage).hints.at(index);
+}
+
 int TaskView::shownHints() const
 {
     return m_stage ? m_shownHints.value(*m_stage) : 0;
@@ -101,11 +114,10 @@ void TaskView::showNextHint()
 {
     if (!m_stage || !hasMoreHints())
         return;
-    const int index = m_shownHints[*m_stage]++;
-    const QString hint = stageText(*m_stage).hints.at(index);
+    const QString text = hint(*m_stage, m_shownHints[*m_stage]++);
     refresh();
     verticalScrollBar()->setValue(int(document()->size().height()));
-    announce(*this, hint);
+    announce(*this, text);
 }
 
 QString TaskView::rulesHtml(ProgramStage stage) const
@@ -150,7 +162,7 @@ QString TaskView::stageHtml(ProgramStage stage) const
 
     for (int i = 0; i < shownHints(); ++i) {
         html += QStringLiteral("<p><b class=hint>%1</b> %2</p>")
-                    .arg(tr("Hint %1 of %2.").arg(i + 1).arg(text.hints.size()), taskHtml(text.hints[i]));
+                    .arg(tr("Hint %1 of %2.").arg(i + 1).arg(text.hints.size()), taskHtml(hint(stage, i)));
     }
     if (!hasMoreHints())
         html += QStringLiteral("<pre>%1</pre>").arg(text.code.toHtmlEscaped());

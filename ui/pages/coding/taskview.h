@@ -1,6 +1,6 @@
 #pragma once
 
-#include "handlers/checks/programstage.h"
+#include "handlers/stages/handlertest.h"
 
 #include <QMap>
 #include <QTextBrowser>
@@ -27,6 +27,8 @@ public:
     void setPassed(bool isPassed);
     /// Which rule failed is not stored, so the stage has no current rule until it is tested again.
     void setFailedEarlier(ProgramStage stage);
+    /// The first hint is about its failure.
+    void setLastTest(const std::optional<HandlerTest> &test);
     bool hasMoreHints() const;
     int shownHints() const;
     void showNextHint();
@@ -35,11 +37,13 @@ protected:
     void changeEvent(QEvent *event) override;
 
 private:
+    QString hint(ProgramStage stage, int index) const;
     QString rulesHtml(ProgramStage stage) const;
     QString stageHtml(ProgramStage stage) const;
     void refresh();
 
     std::optional<ProgramStage> m_stage;
+    std::optional<HandlerTest> m_lastTest;
     QMap<ProgramStage, int> m_shownHints;
     QMap<ProgramStage, qsizetype> m_currentRules;
     QList<ProgramStage> m_failedEarlier;

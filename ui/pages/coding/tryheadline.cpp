@@ -2,8 +2,8 @@
 
 #include "handlers/interactive/interactiverun.h"
 #include "handlers/report/failureadvice.h"
-#include "handlers/report/failuretext.h"
-#include "handlers/report/servicefailure.h"
+#include "handlers/report/runtext.h"
+#include "handlers/report/failurereport.h"
 #include "handlers/report/servicetext.h"
 #include "support/i18n/contexts.h"
 
@@ -27,7 +27,7 @@ public:
     {
         CodingHeadline headline = m_attempt.hasEnded() ? ended() : live();
         if (m_run.failure && m_run.hasCurrentFailure()) {
-            headline = failed(*m_run.failure);
+            headline = failed();
         } else if (m_run.failure) {
             const QString unchecked = tr(
                 "An earlier request went wrong, so this one is not checked. Press Empty tables to start again.");
@@ -167,9 +167,8 @@ private:
         if (attempt.exchange.reply || attempt.exchange.entry != EntryPoint::Submit)
             return {};
         const QString printed = lastLines(attempt.status.progress.output, 1).value(0);
-        return printed.isEmpty() ? tr("A reply is NEW n, REPLAY n or PAYLOAD_CONFLICT.")
-                                 : ProgramText::tr("%1 is not a valid reply. Expected NEW n, REPLAY n or PAYLOAD_CONFLICT.")
-                                       .arg(quotedText(printed));
+        const QString valid = ProgramText::tr("A reply is NEW n, REPLAY n or PAYLOAD_CONFLICT.");
+        return printed.isEmpty() ? valid : ProgramText::tr("%1 is not a valid reply.").arg(quotedText(printed)) + u' ' + valid;
     }
 
     CodingHeadline ended() const
@@ -213,60 +212,17 @@ private:
                            : tr("No job was added. To send a new request, change rid or press Empty tables.")};
     }
 
-    QString failureTitle(const Violation &violation) const
+    CodingHeadline failed() const
     {
-        const bool isRetry = std::ranges::count(m_run.attempts, m_attempt.exchange.request,
-                                                [](const Attempt &one) { return one.exchange.request; }) > 1;
-        if (violation.fault == ProgramFault::Duplicate)
-            return m_run.isRace() ? tr("The two processes created a duplicate job.")
-                   : isRetry      ? tr("The retry created a duplicate job.")
-                                  : tr("The request created a job that should not exist.");
-        if (violation.fault == ProgramFault::ReusedId)
-            return tr("A reused ID was accepted: two payloads have a job.");
-        if (violation.exchange)
-            return tr("%1 is the wrong reply.").arg(replyText(violation.exchange->reply));
-        return violation.fault == ProgramFault::Corrupt ? tr("The jobs table cannot be read.")
-               : violation.fault == ProgramFault::WrongJob
-                   ? tr("Job %1 has the wrong payload.").arg(violation.job)
-                   : tr("Job %1 was acknowledged, but does not exist.").arg(violation.job);
-    }
-
-    bool exitedWithoutCommit() const
-    {
-        QString last;
-        for (const TraceEntry &entry : m_attempt.status.progress.trace)
-            last = entry.kind == TraceEntry::Kind::Statement ? firstWordOf(entry.text) : last;
-        return m_attempt.hasEnded() && !m_attempt.wasKilled() && m_attempt.addedJobs == 0 && m_attempt.addedRecords == 0 &&
-               last == u"INSERT";
-    }
-
-    CodingHeadline failed(const InteractiveRun::Failure &failure) const
-    {
-        const QList<Exchange> exchanges = m_run.exchanges(failure.lastAttempt + 1);
-        if (failure.violation.isAboutService()) {
-            const ServiceFailureText text = serviceFailureText(failure.violation, *m_run.assignment, exchanges);
-            return {text.headline, text.explanation.isEmpty() ? problemText(m_attempt) : text.explanation, Tone::Bad};
-        }
-        const QString title = failureTitle(failure.violation);
-        if (const auto error = serviceErrorText(exchanges))
-            return {title, error->explanation, Tone::Bad};
-        if (failure.violation.fault == ProgramFault::Lost && exitedWithoutCommit())
-            return {
-                title,
-                ProgramText::tr("Is COMMIT missing? SQLite rolls back a transaction that is still open when the program exits."),
-                Tone::Bad};
+        const FailureReport report = FailureReport::of(m_run.counterexample());
         const bool hasOlderRows = std::ranges::any_of(m_run.log, [this](const InteractiveRun::LogEntry &one) {
             return one.tables > 0 && m_run.attempts[one.attempt].code != m_attempt.code;
         });
         if (hasOlderRows)
-            return {title, tr("Rows from an earlier version of the code may be the cause. Press Empty tables, and try again."),
+            return {report.headline,
+                    tr("Rows from an earlier version of the code may be the cause. Press Empty tables, and try again."),
                     Tone::Warning};
-        if (failure.violation.fault == ProgramFault::Duplicate && m_run.isRace())
-            return {title, tr("One key must have only one job. Drag the slider to see the order of the statements."), Tone::Bad};
-        ProgramFailure described;
-        described.violation = failure.violation;
-        const QString kill = earlierKillText();
-        return {title, kill.isEmpty() ? tr("Expected: %1.").arg(expectedText(described)) : kill, Tone::Bad};
+        return {report.headline, report.explanation(), Tone::Bad};
     }
 
     const InteractiveRun &m_run;

@@ -1,7 +1,6 @@
 #include "pages/coding/playback/playbackmarks.h"
 
 #include "handlers/report/playback.h"
-#include "handlers/report/servicefailure.h"
 
 #include <QCoreApplication>
 #include <QFileInfo>
@@ -32,13 +31,6 @@ const Playback::Event *clueToLastRequest(const Playback &playback)
             return &*event;
     }
     return nullptr;
-}
-
-QString relayWriteMarkText(const Playback &playback)
-{
-    return playback.violation.value_or(Violation()).fault == ProgramFault::MissingEffect
-               ? PlaybackMarkText::tr("after this commit, the email is skipped")
-               : PlaybackMarkText::tr("after this commit, the email is still selected");
 }
 
 QString replyMarkText(const Playback::Event &reply)
@@ -97,17 +89,11 @@ QList<LineMark> playbackMarks(const Playback &playback, int position, const QStr
     }
     for (int i = 0; i < position && isAtEnd && faults.isEmpty() && running.isEmpty(); ++i) {
         const Playback::Event &event = playback.events[i];
-        const bool isCallOrWait = event.call || event.kind == Kind::Wait;
-        const bool isRelayWrite = event.kind == Kind::Statement && playback.violation && playback.violation->isAboutService();
         if (event.isWrong)
             mark(faults, event, true,
                  event.kind == Kind::Reply     ? replyMarkText(event)
                  : event.kind == Kind::NoReply ? event.label
-                 : isCallOrWait && playback.violation && playback.violation->isAboutService()
-                     ? serviceFailureText(*playback.violation, *playback.assignment, {}).words
-                 : isRelayWrite              ? relayWriteMarkText(playback)
-                 : playback.changesTables(i) ? PlaybackMarkText::tr("committed the duplicate")
-                                             : QString());
+                                               : PlaybackMarkText::tr("the failure shows here"));
     }
     if (const Playback::Event *clue = isAtEnd && !isRace ? clueToLastRequest(playback) : nullptr)
         mark(running, *clue, false, clue->kind == Kind::Caught ? clue->detail : clue->found);
@@ -126,21 +112,20 @@ QList<LineMark> playbackMarks(const Playback &playback, int position, const QStr
     return running + faults;
 }
 
-QList<LineMark> withCauseMark(QList<LineMark> marks, int line)
+QList<LineMark> withCauseMark(QList<LineMark> marks, const std::optional<SourceLine> &cause)
 {
-    const auto own = std::ranges::find_if(marks, [line](const LineMark &one) {
-        return one.line == line && one.kind == LineMark::Kind::Fault && !one.precedesLine;
+    const auto own = std::ranges::find_if(marks, [&cause](const LineMark &one) {
+        return cause && one.line == cause->line && one.kind == LineMark::Kind::Fault && !one.precedesLine;
     });
-    const LineMark cause = own != marks.end()
-                               ? marks.takeAt(own - marks.begin())
-                               : LineMark{line, LineMark::Kind::Fault,
-                                          QStringLiteral("✕ ") + PlaybackMarkText::tr("this line causes the failure")};
+    const QString label = own != marks.end() ? marks.takeAt(own - marks.begin()).label
+                                             : QStringLiteral("✕ ") + PlaybackMarkText::tr("this line causes the failure");
     for (LineMark &mark : marks) { // Only the cause looks like a mistake.
         mark.kind = mark.kind == LineMark::Kind::Fault ? LineMark::Kind::Current : mark.kind;
         if (mark.label.startsWith(u"✕ "))
             mark.label.remove(0, 2);
     }
-    marks.prepend(cause);
+    if (cause)
+        marks.prepend({cause->line, LineMark::Kind::Fault, label});
     return marks;
 }
 

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "handlers/tracing/sourceline.h"
 #include "pages/coding/editor/linemark.h"
 
 #include <QList>
@@ -10,7 +11,7 @@ struct Playback;
 
 /// The marks in the file with this name after `position` events: where each process is, and where faults have struck.
 QList<LineMark> playbackMarks(const Playback &playback, int position, const QString &fileName);
-/// Puts a mark for the cause of a failure first, and makes it the only one of the kind Fault.
-QList<LineMark> withCauseMark(QList<LineMark> marks, int line);
+/// Leaves only the cause of a failure, if it is known, as a mark of the kind Fault, and puts that first.
+QList<LineMark> withCauseMark(QList<LineMark> marks, const std::optional<SourceLine> &cause);
 
 } // namespace retrylab
