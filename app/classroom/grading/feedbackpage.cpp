@@ -63,7 +63,8 @@ QString numberedCode(const QByteArray &bytes, const QList<int> &markedLines)
         QString &line = lines[number - 1];
         const bool isMarked = markedLines.contains(number);
         line = feedbackText(QString::number(number).rightJustified(3) + (isMarked ? u"▸ "_s : u"  "_s) +
-                            line.left(kLongestLine).replace(u'\t', u"    "_s) + (line.size() > kLongestLine ? u"…"_s : QString()));
+                            line.left(kLongestLine).replace(u'\t', u"    "_s) +
+                            (line.size() > kLongestLine ? u"…"_s : QString()));
         if (isMarked)
             line = u"<mark>%1</mark>"_s.arg(line);
     }

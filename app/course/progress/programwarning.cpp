@@ -75,9 +75,9 @@ constexpr std::array kWarningRows{
                                  "When the system clock is set back, the client retries after the server has forgotten "
                                  "its key, which can duplicate the job. Measure the deadline with time.monotonic().")},
     WarningRow{"race-wal-switch", QT_TRANSLATE_NOOP("Warnings", "lock error while switching to WAL"),
-               QT_TRANSLATE_NOOP("Warnings",
-                                 "When two requests both switch a new file to WAL, one can get “database is locked”, whatever its "
-                                 "timeout. Retry that PRAGMA after the error, or switch once when the database is created.")},
+               QT_TRANSLATE_NOOP(
+                   "Warnings", "When two requests both switch a new file to WAL, one can get “database is locked”, whatever its "
+                               "timeout. Retry that PRAGMA after the error, or switch once when the database is created.")},
 };
 static_assert(kWarningRows.size() == std::size_t(ProgramWarning::RaceWalSwitch) + 1);
 

@@ -88,7 +88,8 @@ QString outcomeSentence(const ProgramFailure &failure)
     case ProgramFault::WrongJob: return ProgramText::tr("%1 leaves a job with the wrong payload.");
     default: break;
     }
-    return failure.isUncommitted() ? ProgramText::tr("%1 gets a reply, but no job.") : ProgramText::tr("%1 loses an acknowledged job.");
+    return failure.isUncommitted() ? ProgramText::tr("%1 gets a reply, but no job.")
+                                   : ProgramText::tr("%1 loses an acknowledged job.");
 }
 
 QString expectedText(const Violation &violation)
@@ -187,7 +188,8 @@ FailureReport FailureReport::of(const ProgramFailure &failure)
         report.observations << ProgramText::tr("The program fails even without the faults that this check injects.");
     report.observations.removeDuplicates();
     report.lineAtFault = report.diagnosis.source;
-    if (const TraceEntry *error = failure.codingError(); error && error->kind == TraceEntry::Kind::Exception && report.diagnosis.cause.isEmpty())
+    const TraceEntry *error = failure.cause().step.isFault() ? nullptr : failure.codingError();
+    if (error && error->kind == TraceEntry::Kind::Exception && report.diagnosis.cause.isEmpty())
         report.lineAtFault = error->source;
     return report;
 }

@@ -102,9 +102,9 @@ QStringList storyOf(const ProgramFailure &failure)
     if (!cause.isEmpty())
         lines << (source ? ProgramText::tr("Cause (%1): %2").arg(placeText(*source), cause)
                          : ProgramText::tr("Cause: %1").arg(cause));
+    lines += report.observations;
     if (!remedy.isEmpty())
         lines << ProgramText::tr("Fix: %1").arg(remedy);
-    lines += report.observations;
     for (qsizetype i = 0; i < failure.steps.size(); ++i) {
         QString prefix = QString::number(i + 1) + u". "_s;
         for (const QString &line : stepLines(failure.steps[i], *failure.assignment)) {

@@ -29,9 +29,10 @@ public:
 
     Finding first() const
     {
-        for (const auto rule : {&FaultRules::keptLock, &FaultRules::deletedJournal, &FaultRules::missingJournal, &FaultRules::powerCut,
-   &FaultRules::ignoredBegin, &FaultRules::commitAfterError, &FaultRules::replyAfterTimeout,
-   &FaultRules::staleLookup, &FaultRules::halfMigration, &FaultRules::halfRequest}) {
+        for (const auto rule :
+             {&FaultRules::keptLock, &FaultRules::deletedJournal, &FaultRules::missingJournal, &FaultRules::powerCut,
+              &FaultRules::ignoredBegin, &FaultRules::commitAfterError, &FaultRules::replyAfterTimeout, &FaultRules::staleLookup,
+              &FaultRules::halfMigration, &FaultRules::halfRequest}) {
             if (Finding found = (this->*rule)())
                 return found;
         }
@@ -65,8 +66,7 @@ private:
                     return {
                         {ProgramText::tr("The program deletes the -journal or -wal file, which SQLite needs to recover from a "
                                          "crash."),
-                         ProgramText::tr("Leave these files to SQLite."),
-                         entry.source}};
+                         ProgramText::tr("Leave these files to SQLite."), entry.source}};
                 }
             }
         }
@@ -97,7 +97,9 @@ private:
         if (!m_result.timedOut || !begin || !error || error->source != begin->source || error->order < begin->order ||
             !lastStatement(entriesAfter(m_trace, *error), u"INSERT"_s))
             return std::nullopt;
-        return {{ProgramText::tr("BEGIN failed, and the program continued without a transaction."), remedyForError(), {},
+        return {{ProgramText::tr("BEGIN failed, and the program continued without a transaction."),
+                 remedyForError(),
+                 {},
                  transactionLesson()}};
     }
 

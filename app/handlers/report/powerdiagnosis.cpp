@@ -88,7 +88,8 @@ ProgramDiagnosis powerDiagnosisOf(const ProgramFailure &failure, const PowerCutF
     ProgramDiagnosis diagnosis = ineffectivePragma(failure, trace, *cut.settings);
     if (diagnosis.cause.isEmpty())
         diagnosis = lowLevel(trace, *cut.settings);
-    diagnosis.remedy = remedy.arg(synchronousWord(cut.settings->journal == Journal::Delete ? Synchronous::Extra : Synchronous::Full));
+    diagnosis.remedy = remedy.arg(
+        synchronousWord(cut.settings->journal == Journal::Delete ? Synchronous::Extra : Synchronous::Full));
     diagnosis.lesson = lesson;
     return diagnosis;
 }

@@ -186,7 +186,8 @@ QStringList checkDetails(const CheckResult &result, bool citesLesson)
     if (id.isEmpty())
         return storyOf(first);
     const auto lesson = readLesson(builtInLessons() + u'/' + id);
-    return storyOf(first) << ProgramText::tr("See the lesson “%1”.").arg(lesson ? lesson->proseIn(Language::current()).title : id);
+    return storyOf(first)
+           << ProgramText::tr("See the lesson “%1”.").arg(lesson ? lesson->proseIn(Language::current()).title : id);
 }
 
 QString checkStatusText(const CheckResult &result)

@@ -47,12 +47,15 @@ std::optional<ProgramDiagnosis> replyAfterError(const ProgramFailure &failure, c
     const std::optional<SourceLine> source = isInErrorHandler(failure, reply) ? reply : std::nullopt;
     const QString replied = replyText(run.exchange.reply);
     if (error->text.startsWith(u"IntegrityError: UNIQUE")) {
-        return {{ProgramText::tr("The key already had a record, so the INSERT was refused. The program replied %1 without "
-                                 "reading that record.")
-                     .arg(replied),
-                 ProgramText::tr("Roll back, which also undoes the new job. Then look up the record, and reply from its payload "
-                                 "and result."),
-                 source}};
+        const QMap<qint64, QString> &jobs = failure.steps.constLast().result.contents.jobs;
+        const bool namesOwnJob = !jobs.isEmpty() && run.exchange.reply->result == jobs.lastKey() + 1 &&
+                                 lastStatement(trace, kInsertsJob);
+        return {
+            {(namesOwnJob ? ProgramText::tr("The key already had a record, and %1 names a job that was rolled back.")
+                          : ProgramText::tr("The key already had a record, and the program replied %1 without reading it."))
+                 .arg(replied),
+             ProgramText::tr("After an IntegrityError, roll back, look up the record, and reply from its payload and result."),
+             source}};
     }
     if (!error->text.contains(fromSqlite))
         return std::nullopt;

@@ -43,8 +43,8 @@ public:
     Finding first() const
     {
         for (const auto rule : {&RequestRules::formattedSql, &RequestRules::invalidReply, &RequestRules::missingCommit,
-   &RequestRules::payloadInLookup, &RequestRules::unrecognisedRetry, &RequestRules::confusedKeys,
-   &RequestRules::falseConflict, &RequestRules::unusualValue}) {
+                                &RequestRules::payloadInLookup, &RequestRules::unrecognisedRetry, &RequestRules::confusedKeys,
+                                &RequestRules::falseConflict, &RequestRules::unusualValue}) {
             if (Finding found = (this->*rule)())
                 return found;
         }
@@ -143,10 +143,15 @@ private:
         const bool readsFirst = lastStatement(entriesBefore(m_trace, *insert), u"SELECT|WITH|"_s + writesRecord) != nullptr;
         if (!readsFirst && m_failure.violation.hasExtraJob())
             return {{ProgramText::tr("The retry inserts a job without looking up its key."), remedy, {}, lesson}};
-        const bool readsEmptyTable = std::ranges::any_of(m_trace, readsRecords) && first.result.contents.records == 0;
-        if (readsEmptyTable && !lastStatement(first.result.runs.constLast().end.trace, writesRecord))
-            return {{ProgramText::tr("The first attempt stored no record, so the retry finds none."), remedy, {}, lesson}};
-        return std::nullopt;
+        const auto query = std::find_if(m_trace.crbegin(), m_trace.crend(), readsRecords);
+        if (query == m_trace.crend() || !query->rows || !query->rows->isEmpty())
+            return std::nullopt;
+        if (first.result.contents.records > 0) // Either the query or the record may be wrong.
+            return {{ProgramText::tr("The first attempt stored a record, but the retry’s query does not find it."),
+                     ProgramText::tr("Pass the same scope and request ID, in the same order, to the SELECT and the INSERT.")}};
+        if (lastStatement(first.result.runs.constLast().end.trace, writesRecord))
+            return std::nullopt;
+        return {{ProgramText::tr("The first attempt stored no record, so the retry finds none."), remedy, {}, lesson}};
     }
 
     /// The second of two requests with different keys is taken for the first.
@@ -173,14 +178,16 @@ private:
         static const QRegularExpression hashValue(uR"(\d{15})"_s);
         if (m_failure.check != ProgramCheck::Replay || !m_reply || m_reply->kind != ReplyKind::PayloadConflict)
             return std::nullopt;
-        const QString remedy = ProgramText::tr("Store the payload itself, and compare that column with the new payload by == or !=.");
+        const QString remedy = ProgramText::tr(
+            "Store the payload itself, and compare that column with the new payload by == or !=.");
         const QString found = lookup() ? lookup()->rows.value_or(QStringList()).join(u' ') : QString();
         const auto identity = lineMatching(uR"(\bis\s+(not\s+)?+payload\b|\bpayload\s+is\s+(not\s+)?+(?!None\b))"_s,
                                            lineOfEntry(lookup()));
         if (identity && found.contains(m_request.payload))
             return {{ProgramText::tr("Line %1 tests identity with “is”, not equality.").arg(identity->line), remedy, identity}};
         if (const auto hash = lineMatching(uR"((?<![\w.])hash\()"_s, 1); hash && found.contains(hashValue))
-            return {{ProgramText::tr("Line %1 calls hash(), whose result differs in every process.").arg(hash->line), remedy, hash}};
+            return {
+                {ProgramText::tr("Line %1 calls hash(), whose result differs in every process.").arg(hash->line), remedy, hash}};
         return {{.remedy = remedy}};
     }
 

@@ -75,13 +75,10 @@ QString killText(const StepResult &result)
                        : ProgramText::tr("The process finishes, but its reply is lost.");
 }
 
-/// Without SQLite's own files.
 QStringList leftFileLines(const ExecutedStep &executed)
 {
     QStringList names = executed.result.files.without(executed.before.files.files().keys()).files().keys();
-    names.removeIf([](const QString &name) {
-        return name == requestfile::name || name.startsWith(requestfile::name + u'-') || name == kLedgerName;
-    });
+    names.removeAll(kLedgerName);
     if (names.isEmpty())
         return {};
     return {ProgramText::tr("New files that it leaves: %1").arg(inOneLine(names.join(u", "_s)))};
@@ -205,14 +202,16 @@ QString timeZoneText(int hours)
 QString levelText(const CommitSettings &settings)
 {
     const QString level = synchronousWord(settings.levels.constFirst());
-    return settings.levels.size() > 1 ? ProgramText::tr("%1 or %2").arg(level, synchronousWord(settings.levels.constLast())) : level;
+    return settings.levels.size() > 1 ? ProgramText::tr("%1 or %2").arg(level, synchronousWord(settings.levels.constLast()))
+                                      : level;
 }
 
 QString commitSettingsText(const std::optional<CommitSettings> &settings)
 {
     if (!settings)
         return {};
-    return ProgramText::tr("In effect: synchronous=%1, journal_mode=%2.").arg(levelText(*settings), journalWord(settings->journal));
+    return ProgramText::tr("In effect: synchronous=%1, journal_mode=%2.")
+        .arg(levelText(*settings), journalWord(settings->journal));
 }
 
 QString caughtErrorText(const TraceEntry &error)

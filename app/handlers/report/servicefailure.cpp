@@ -42,16 +42,18 @@ bool beginsImplicitly(const QList<TraceEntry> &trace)
 QString remedyForKey(const Assignment &assignment)
 {
     if (assignment.entry == EntryPoint::Send)
-        return ProgramText::tr("Create one key with uuid.uuid4() for each order, before the retry loop, and pass it in every call.");
+        return ProgramText::tr(
+            "Create one key with uuid.uuid4() for each order, before the retry loop, and pass it in every call.");
     if (assignment.hasRelay)
-        return ProgramText::tr("Queue each email once, and send it only from the relay, with a key that never changes and that "
-                               "no other email ever has.");
+        return ProgramText::tr("Pass a key that is stored with the email, such as the ID of its outbox row. Queue each email "
+                               "once, and send it only from the relay.");
     return ProgramText::tr("Derive the key from the scope and the request ID alone, as in key=repr((scope, rid)).");
 }
 
 QString remedyForTimeout()
 {
-    return ProgramText::tr("Reply NEW or REPLAY only once the charge has succeeded. Let a Timeout end the request without a reply.");
+    return ProgramText::tr(
+        "Reply NEW or REPLAY only once the charge has succeeded. Let a Timeout end the request without a reply.");
 }
 
 QString remedyForRejection()
@@ -67,12 +69,13 @@ QString remedyForOutbox()
 QString remedyForMarking()
 {
     return ProgramText::tr("Mark or delete exactly that email’s row once mail() has returned or was rejected, and not before. "
-                               "Select only unmarked rows.");
+                           "Select only unmarked rows.");
 }
 
 QString remedyForDeadline()
 {
-    return ProgramText::tr("In each call of send(), set a deadline five minutes ahead, and retry until time.monotonic() passes it.");
+    return ProgramText::tr(
+        "In each call of send(), set a deadline five minutes ahead, and retry until time.monotonic() passes it.");
 }
 
 class ServiceFailureWriter
@@ -141,16 +144,20 @@ private:
             const QString key = ProgramText::tr("key %1"); // shortKey() could hide the part that differs.
             return {ProgramText::tr("The first call had %1, and the second had %2. The service took them for different requests.")
                         .arg(key.arg(quotedText(*first.key)), key.arg(quotedText(*second.key))),
-                    remedyForKey(m_assignment), {}, m_service.lesson};
+                    remedyForKey(m_assignment),
+                    {},
+                    m_service.lesson};
         }
         const auto call = std::ranges::find(m_calls, second.id, &ServiceCall::id);
         const ServiceCall firstCall = m_calls.value(std::ranges::find(m_calls, first.id, &ServiceCall::id) - m_calls.begin());
-        return {ProgramText::tr("The server forgot the key after %1, and the last attempt started after %2. Each timeout took %3.")
-                    .arg(simulatedSecondsText(first.expiresUs), simulatedSecondsText(call == m_calls.end() ? 0 : call->startUs),
-                         simulatedSecondsText(firstCall.endUs - firstCall.startUs)),
-                remedyForDeadline(), {}, u"12-retention"_s};
+        return {
+            ProgramText::tr("The server forgot the key after %1, and the last attempt started after %2. Each timeout took %3.")
+                .arg(simulatedSecondsText(first.expiresUs), simulatedSecondsText(call == m_calls.end() ? 0 : call->startUs),
+                     simulatedSecondsText(firstCall.endUs - firstCall.startUs)),
+            remedyForDeadline(),
+            {},
+            u"12-retention"_s};
     }
-
 
     FailureReport duplicate() const
     {
@@ -191,10 +198,12 @@ private:
             return {ProgramText::tr("The last call had %1, which another request had already used, so the service did nothing.")
                         .arg(serviceKeyText(calls.constLast().key)),
                     remedyForKey(m_assignment)};
-        const bool isLostInCrash = m_assignment.hasRelay && m_failure.cause().step.kind == ProgramStep::Kind::Kill;
-        return {ProgramText::tr("For the missing %1, no call to %2() was made.").arg(m_effect, m_service.function),
-                m_assignment.hasRelay && !write ? remedyForOutbox() : remedy, source,
-                isLostInCrash && !marksOtherRows ? outboxLesson() : QString()};
+        const QString cause = ProgramText::tr("For the missing %1, no call to %2() was made.").arg(m_effect, m_service.function);
+        if (!m_assignment.hasRelay)
+            return {cause,
+                    ProgramText::tr("Make the call in every attempt, even a replay, until you have recorded its success.")};
+        const bool isLostInCrash = m_failure.cause().step.kind == ProgramStep::Kind::Kill;
+        return {cause, write ? remedy : remedyForOutbox(), source, isLostInCrash && !marksOtherRows ? outboxLesson() : QString()};
     }
 
     FailureReport missing() const
@@ -205,16 +214,18 @@ private:
         const auto write = blamedWrite(m_failure.steps, m_violation);
         FailureReport report{ProgramText::tr("%1 leaves a job without its %2.").arg(m_fault, m_effect), whyMissing(write)};
         if (write)
-            report.diagnosis.cause.prepend(
-                writeText(ProgramText::tr("The write at line %1 was committed, and later passes skip the email: “%2”."), *write) +
-                u' ');
+            report.diagnosis.cause += u' ' +
+                                      writeText(ProgramText::tr(
+                                                    "The write at line %1 was committed, and later passes skip the email: “%2”."),
+                                                *write);
         return report;
     }
 
     static QString writeText(const QString &sentence, const BlamedWrite &write)
     {
         constexpr qsizetype kLongestSql = 140;
-        return sentence.arg(QString::number(lineOfEntry(&write.statement)), inOneLine(write.statement.text.simplified(), kLongestSql));
+        return sentence.arg(QString::number(lineOfEntry(&write.statement)),
+                            inOneLine(write.statement.text.simplified(), kLongestSql));
     }
 
     FailureReport withoutJob() const
@@ -228,8 +239,9 @@ private:
     {
         const Effect effect = m_violation.effects.value(0);
         return {ProgramText::tr("%1() gets the wrong scope or payload.").arg(m_service.function),
-                {.remedy = ProgramText::tr("No request has the scope %1 and the payload %2. Pass both unchanged.")
-                               .arg(quotedText(effect.scope), quotedText(effect.payload))}};
+                {ProgramText::tr("No request has the scope %1 and the payload %2.")
+                     .arg(quotedText(effect.scope), quotedText(effect.payload)),
+                 ProgramText::tr("Pass both unchanged, in that order.")}};
     }
 
     FailureReport sharedKey() const
@@ -251,18 +263,21 @@ private:
             return {headline, missingCommitDiagnosis()};
         const auto write = blamedWrite(m_failure.steps, m_violation); // Either it or the query may be wrong.
         return {headline,
-                {write ? writeText(ProgramText::tr("The write at line %1 was committed, but later passes still select the email: “%2”."),
-                                   *write)
-                       : ProgramText::tr("Nothing that the relay commits says that this email was sent, so every pass repeats it."),
+                {write
+                     ? writeText(
+                           ProgramText::tr("The write at line %1 was committed, but later passes still select the email: “%2”."),
+                           *write)
+                     : ProgramText::tr("Nothing that the relay commits says that this email was sent, so every pass repeats it."),
                  remedyForMarking()}};
     }
 
     FailureReport heldLock() const
     {
         const bool isImplicit = beginsImplicitly(m_failure.lastRun().end.trace);
-        return {ProgramText::tr("%1() is called while the write lock is held.").arg(m_service.function),
-                {isImplicit ? ProgramText::tr("Without isolation_level=None, a write begins a transaction by itself.") : QString(),
-                 ProgramText::tr("A slow service would block every request. Commit before each call.")}};
+        return {
+            ProgramText::tr("%1() is called while the write lock is held.").arg(m_service.function),
+            {isImplicit ? ProgramText::tr("Without isolation_level=None, a write begins a transaction by itself.") : QString(),
+             ProgramText::tr("A slow service would block every request. Commit before each call.")}};
     }
 
     FailureReport wrongResult() const
@@ -271,9 +286,11 @@ private:
         const QString actual = quotedText(m_run.returned.value_or(QString()));
         return {ProgramText::tr("send() returns %1 instead of %2.").arg(actual, quotedText(expected)),
                 {.remedy = expected == u"UNKNOWN"
-                    ? ProgramText::tr("After timeouts alone, the client cannot know whether the job exists. Return UNKNOWN.")
-                : expected == u"FAILED" ? remedyForRejection()
-                                        : ProgramText::tr("The server replied with the ID of the job. Return that ID.")}};
+                               ? ProgramText::tr(
+                                     "After timeouts alone, the client cannot know whether the job exists. Return UNKNOWN.")
+                           : expected == u"FAILED"
+                               ? remedyForRejection()
+                               : ProgramText::tr("The server replied with the ID of the job. Return that ID.")}};
     }
 
     FailureReport gaveUp() const
@@ -292,12 +309,20 @@ private:
         const QString headline = ProgramText::tr("The client overloads a server that is down.");
         const QList<qint64> waits = m_run.waitsUs();
         const int calls = m_run.callsInBusiestLaterMinute();
-        const QString cause = calls > kMaxCallsPerMinute
-            ? ProgramText::tr("After the first minute of the outage, it still makes %1 calls in a minute; the limit is %2.")
-                    .arg(calls).arg(kMaxCallsPerMinute)
-            : ProgramText::tr("The waits do not grow enough: the first is %1, and the longest %2.")
-                    .arg(simulatedSecondsText(waits.value(0)), simulatedSecondsText(waits.isEmpty() ? 0 : std::ranges::max(waits)));
-        return {headline, {cause, ProgramText::tr("Sleep before every retry, and double the wait each time, up to a limit."), {}, u"20b-backoff-and-jitter"_s}};
+        const QString
+            cause = calls > kMaxCallsPerMinute
+                        ? ProgramText::tr(
+                              "After the first minute of the outage, it still makes %1 calls in a minute; the limit is %2.")
+                              .arg(calls)
+                              .arg(kMaxCallsPerMinute)
+                        : ProgramText::tr("The waits do not grow enough: the first is %1, and the longest %2.")
+                              .arg(simulatedSecondsText(waits.value(0)),
+                                   simulatedSecondsText(waits.isEmpty() ? 0 : std::ranges::max(waits)));
+        return {headline,
+                {cause,
+                 ProgramText::tr("Sleep before every retry, and double the wait each time, up to a limit."),
+                 {},
+                 u"20b-backoff-and-jitter"_s}};
     }
 
     FailureReport noReturn() const
@@ -306,7 +331,8 @@ private:
         const QString function = entryPointName(m_run.entry);
         if (end.reason != ProgramEnd::Reason::Exited || end.errorOutput.trimmed().isEmpty())
             return {ProgramText::tr("%1() does not return.").arg(function), {}, {endText(end)}};
-        const bool isFromService = end.errorOutput.contains("\nservices.Timeout") || end.errorOutput.contains("\nservices.Rejected");
+        const QString error = lastLines(end.errorOutput, 1).value(0);
+        const bool isFromService = error.startsWith(u"services.Timeout") || error.startsWith(u"services.Rejected");
         return {ProgramText::tr("%1() stops with an error.").arg(function),
                 {.remedy = isFromService ? ProgramText::tr("Catch both services.Timeout and services.Rejected.") : QString()}};
     }
@@ -341,8 +367,8 @@ std::optional<FailureReport> serviceErrorReport(const ProgramFailure &failure)
     const Exchange last = exchanges.value(exchanges.size() - 1);
     const ServiceCall call = last.calls.value(last.calls.size() - 1);
     if (call.hasTimedOut() && !last.reply && failure.assignment->hasRelay)
-        return FailureReport{{}, {ProgramText::tr("%1() timed out, and submit() gave no reply.").arg(call.function),
-                                  remedyForOutbox()}};
+        return FailureReport{
+            {}, {ProgramText::tr("%1() timed out, and submit() gave no reply.").arg(call.function), remedyForOutbox()}};
     if (call.hasTimedOut() && last.reply && !failure.assignment->hasRelay)
         return FailureReport{{}, {.remedy = remedyForTimeout()}};
     if (!call.reported(ServiceCall::Outcome::Conflict))
@@ -352,7 +378,8 @@ std::optional<FailureReport> serviceErrorReport(const ProgramFailure &failure)
     if (isReusedId && !(last.reply && last.reply->kind == ReplyKind::PayloadConflict)) {
         return FailureReport{ProgramText::tr("A different payload does not get PAYLOAD_CONFLICT."),
                              {ProgramText::tr("%1() raised KeyConflict, because an earlier attempt with this request ID had "
-                                              "another payload.").arg(call.function),
+                                              "another payload.")
+                                  .arg(call.function),
                               ProgramText::tr("Catch services.KeyConflict, and reply PAYLOAD_CONFLICT.")}};
     }
     const QString cause = isFreedRowId(call, exchanges)

@@ -244,7 +244,8 @@ private Q_SLOTS:
     {
         const QString key = "(__import__('time').strftime('sent on %m-%d'), scope, rid)";
         const QString code = editedSolution(ProgramStage::Payment, chargingUnderLock({"repr((scope, rid))", key}));
-        const QString explanation = FailureReport::of(testOneCheck(code, ProgramStage::Payment, "kill").failures().value(0)).explanation();
+        const QString explanation = FailureReport::of(testOneCheck(code, ProgramStage::Payment, "kill").failures().value(0))
+                                        .explanation();
         QVERIFY2(explanation.contains("sent on 12-31") && explanation.contains("sent on 01-01"), qPrintable(explanation));
     }
 
@@ -329,12 +330,14 @@ def relay(path):
         const ProgramFailure counting = failureOf(
             ProgramStage::Client,
             {"while time.monotonic() < deadline:", "for _ in range(14):", "random.uniform(0, wait)", "wait"});
-        QVERIFY2(FailureReport::of(counting).diagnosis.cause.endsWith("Each timeout took 30 s."), qPrintable(FailureReport::of(counting).explanation()));
+        QVERIFY2(FailureReport::of(counting).diagnosis.cause.endsWith("Each timeout took 30 s."),
+                 qPrintable(FailureReport::of(counting).explanation()));
         const auto calls = eventsOf(failureOf(ProgramStage::Outbox, {"            pass\n", "            continue\n"}),
                                     Playback::Event::Kind::Call);
         QCOMPARE(calls.size(), 2);
         QVERIFY(!calls[0].isWrong && calls[1].isWrong);
-        QVERIFY(FailureReport::of(failureOf(ProgramStage::Outbox, {"(path, isolation_level=None)", "(path)"})).explanation()
+        QVERIFY(FailureReport::of(failureOf(ProgramStage::Outbox, {"(path, isolation_level=None)", "(path)"}))
+                    .explanation()
                     .contains("Execute COMMIT"));
     }
 
@@ -393,7 +396,8 @@ def relay(path):
         const QString setting = "    db.execute(\"PRAGMA synchronous=EXTRA\")\n", commit = "db.execute(\"COMMIT\")";
         const QString solution = codeAfterHints(5).replace(setting, "    # Here.\n");
         const QList<std::pair<QString, QString>> programs{
-            {QString(solution).replace("# Here.", "sqlite3.connect(path).execute('PRAGMA synchronous=EXTRA')"), "another connection"},
+            {QString(solution).replace("# Here.", "sqlite3.connect(path).execute('PRAGMA synchronous=EXTRA')"),
+             "another connection"},
             {QString(solution).replace(commit, commit + "; db.execute('PRAGMA synchronous=3')"), "only after the commit"}};
         for (const auto &[code, cause] : programs) {
             const QString story = problemsOf(testOneCheck(code, ProgramStage::PowerCut, "power-cut"));

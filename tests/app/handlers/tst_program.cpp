@@ -302,7 +302,7 @@ private Q_SLOTS:
         QCOMPARE(json.code, 1);
         QCOMPARE(rowsOf(json)[0].toObject()[u"attack"].toString(), "replay");
         const Ended table = run("wrong.py no-record", "table");
-        QVERIFY2(table.out.contains("wrong.py:") && table.out.contains("db.execute(") && table.out.contains("Reply: NEW 2"),
+        QVERIFY2(table.out.contains("wrong.py:") && table.out.contains("INSERT INTO jobs") && table.out.contains("Reply: NEW 2"),
                  qPrintable(table.out));
         const Ended mad = run("mad.py babbles", "table");
         QCOMPARE(mad.code, 3);

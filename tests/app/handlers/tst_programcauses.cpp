@@ -70,7 +70,7 @@ private Q_SLOTS:
             "Save it as UTF-8", "null bytes");
         row("row as the job ID", edited({"old[1]", "old[1:]"}), {}, "“REPLAY (1,)” is not a valid reply", "Reply: REPLAY 1");
         row("wrong conflict", edited({"scope=? AND rid=?", "(scope=? AND rid=?) OR payload<>'x' AND ?2='request-9'"}),
-            {ProgramCheck::OtherId}, "Failure: wrong reply", "never completes");
+            {ProgramCheck::OtherId}, "leads to a wrong reply", "never completes");
         row("with block in autocommit mode",
             edited(
                 {"db.execute(\"BEGIN IMMEDIATE\")", "pass", "db.execute(\"COMMIT\")", "pass", "job = db", "with db: job = db"}),
@@ -83,17 +83,17 @@ private Q_SLOTS:
         const auto first = [](const QByteArray &code) { return edited({"    try:\n", "    " + code + "\n    try:\n"}); };
         const Checks power{ProgramCheck::Kill, ProgramCheck::PowerCut};
         row("no journal", first("db.execute('PRAGMA journal_mode=MEMORY')"), {ProgramCheck::Kill},
-            "Line 11 turns off the journal", "No transaction");
+            "Cause (mine.py:11): The program writes no journal", "No transaction");
         row("misspelt level", first("db.executescript('PRAGMA journal_mode=WAL; PRAGMA synchronous=FUL')"), power,
-            "Line 11 sets an unknown level", "every connection");
+            "Line 11 sets an unknown level", "another connection");
         row("level set once",
             edited({"db.execute(\"PRAGMA", "if not db.execute('SELECT * FROM jobs').fetchall(): db.execute(\"PRAGMA"}), power,
-            "Set it on every connection", "unknown");
+            "on another connection", "unknown");
         row("executescript commits",
             edited({"job = db", "db.executescript(''); job = db", "db.execute(\"COMMIT\")", "db.commit()"}), {ProgramCheck::Kill},
             "previous transaction was committed at line 17", "does not start");
         row("commit in finally", edited({"db.close()", "db.commit()"}), {ProgramCheck::Kill, ProgramCheck::WriteError},
-            "Line 22 committed after the error", "No transaction");
+            "Cause (mine.py:22): The transaction was committed after an error", "No transaction");
         row("early lookup", edited({"db.execute(\"BEGIN IMMEDIATE\")", "pass", "db.execute(\"COMMIT\")", "db.commit()"}),
             {ProgramCheck::Race}, "The query at line 13 ran before the pause", "No transaction");
         row("another database", edited({"connect(path", "connect(':memory:'"}), {}, "Check which file you open", "must print");
@@ -102,10 +102,10 @@ private Q_SLOTS:
         row("compares every column",
             edited({"payload, result FROM", "payload, result, rid FROM", "old[0] == payload", "payload in old"}),
             handlerAssignment().stage(ProgramStage::Conflict).checks, "Expected: PAYLOAD_CONFLICT", "Error");
-        row("identity for equality", edited({"old[0] == payload", "old[0] is payload"}), {}, "compared with == or !=", "hash");
+        row("identity for equality", edited({"old[0] == payload", "old[0] is payload"}), {}, "tests identity", "hash");
         row("randomised hash",
             edited({"old[0] == payload", "old[0] == str(hash(payload))", "rid, payload, job)", "rid, hash(payload), job)"}), {},
-            "calls hash()", "!=");
+            "calls hash()", "identity");
         row("reply before the commit", edited({"db.execute(\"COMMIT\")  #", "print('NEW', job); db.commit(); sys.exit()  #"}),
             {ProgramCheck::Kill}, "Line 19 prints the reply while the transaction is still open", "roll back");
         row("generated request ID", first("rid = rid or __import__('uuid').uuid4().hex"), {ProgramCheck::SpecialText},
@@ -138,7 +138,7 @@ private Q_SLOTS:
         QCOMPARE(failures.size(), 1);
         const ProgramFailure &failure = failures.constFirst();
         QCOMPARE(failure.cause().source.value_or(SourceLine()).line, 16);
-        QVERIFY(FailureReport::of(failure).explanation().startsWith("The query at line 13 found ('report', 1)."));
+        QCOMPARE(storyOf(failure).filter("mine.py:13: SELECT").constLast().section(" → ", 1), "found ('report', 1)");
         const auto playback = Playback::of(failure.steps, failure.violation);
         QVERIFY(playback && playback->events.constLast().isWrong);
         QCOMPARE(playback->events.constLast().source.value_or(SourceLine()).line, 16);

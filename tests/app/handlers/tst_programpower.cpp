@@ -145,7 +145,9 @@ private Q_SLOTS:
         QTEST(faultsOf(report), "faults");
         const QString story = storyOf(report.failures().constFirst()).join(u'\n');
         QVERIFY2(story.contains("Reply: NEW 1") && story.contains("Actual: no job 1"), qPrintable(story));
-        QVERIFY2(story.contains(pragma), qPrintable(story)); // It says what to change.
+        QVERIFY2(story.contains("With " + pragma.section(u' ', 1)), qPrintable(story));
+        QVERIFY2(story.contains(journal == Journal::Wal ? "PRAGMA synchronous=FULL" : "PRAGMA synchronous=EXTRA"),
+                 qPrintable(story));
         QVERIFY(story.contains("(simulated)"));
     }
 
@@ -237,7 +239,8 @@ private Q_SLOTS:
     {
         const ProgramReport report = attack(programWith("py", "PRAGMA journal_mode=MEMORY"));
         const QString details = checkDetails(report.resultOf(ProgramCheck::PowerCut)).join(u'\n');
-        QVERIFY2(details.contains("PRAGMA journal_mode") && !details.contains("synchronous"), qPrintable(details));
+        QVERIFY2(details.contains("PRAGMA journal_mode") && !details.contains("PRAGMA synchronous=EXTRA before"),
+                 qPrintable(details));
     }
 
     /// A synced file may be a journal that repairs the database, which the model cannot judge.

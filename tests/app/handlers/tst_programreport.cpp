@@ -60,10 +60,11 @@ private Q_SLOTS:
         QVERIFY(writeWhole(once, textOf(kProgramTemplates + "submit.py").replace("    try:\n", lock).toUtf8()));
         const auto report = testUntilFailure(edited(once, "db.close()", "__import__('os').remove(path + '.lock')"));
         QCOMPARE(failureIds(report).section(u',', 0, 0), "kill nothing");
-        const QString story = storyOf(report.failures().constFirst()).join(u'\n');
-        for (const char *part : {"1. Request (“reader-1”, “request-7”, “report”)", "is killed before", "3. An hour passes.",
-                                 "mine.py:11: open(path", "Expected: NEW or REPLAY", "Actual: The program exited with code 1",
-                                 "FileExistsError", "See the lesson “Where did it crash?”"})
+        const QString story = checkDetails(report.resultOf(ProgramCheck::Kill)).join(u'\n');
+        for (const char *part :
+             {"1. Request (“reader-1”, “request-7”, “report”)", "is killed before", "3. An hour passes.",
+              "mine.py:11: FileExistsError", "Expected: NEW or REPLAY", "Actual: The program exited with code 1",
+              "FileExistsError", "See the lesson “Where did it crash?”"})
             QVERIFY2(story.contains(QString::fromUtf8(part)), qPrintable(story));
     }
 
@@ -89,7 +90,7 @@ private Q_SLOTS:
         const auto report = testUntilFailure(
             edited(kProgramTemplates + "submit.c", "    run(\"BEGIN", "    run(\"PRAGMA journal_mode=OFF\");\n    run(\"BEGIN"));
         QVERIFY2(failureIds(report).startsWith("kill "), qPrintable(failureIds(report)));
-        const QString story = storyOf(report.failures().constFirst()).join(u'\n');
+        const QString story = checkDetails(report.resultOf(ProgramCheck::Kill)).join(u'\n');
         QVERIFY2(story.contains("killed before this operation: write") && !story.contains("See the lesson") &&
                      !story.contains("COMMIT"),
                  qPrintable(story));
@@ -121,7 +122,7 @@ private Q_SLOTS:
         const auto cases = junitCasesIn(failing.out);
         QCOMPARE(cases.size(), handlerAssignment().checks().size());
         QCOMPARE(cases["first"], "passed");
-        QCOMPARE(cases["replay"], "failure A retry replays the result: duplicate job");
+        QCOMPARE(cases["replay"], "failure A retry creates a duplicate job.");
         QVERIFY2(cases["random"].startsWith("skipped “A retry replays the result” must pass"), qPrintable(cases["random"]));
         QVERIFY2(failing.out.contains("&lt;a&gt; &amp;") && failing.out.contains("failures=\"1\""), qPrintable(failing.out));
         const Ended silent = retrylabRun({"attack", "--program", "true", "--format", "junit"});

@@ -259,9 +259,9 @@ private Q_SLOTS:
         const auto row = [](const char *file, const QString &stages, const QString &failing, const QStringList &parts) {
             QTest::newRow(file) << stages << parts << failing;
         };
-        row("wrong-forgot-commit.py", "F----", "first", {"Is COMMIT missing?"});
+        row("wrong-forgot-commit.py", "F----", "first", {"Execute COMMIT"});
         row("wrong-retry-loop-no-rollback.py", "PPFFP", "full-disk lock-timeout",
-            {"COMMIT times out", "rollback.py:13: db.commit()", "Reply: REPLAY 1", "Line 13 committed after the error"});
+            {"COMMIT times out", "rollback.py:13: COMMIT", "Reply: REPLAY 1", "committed after an error"});
         row("wrong-local-time-expiry.py", "PFPPP", "late-retry", {"time zone is UTC−10", "in UTC"});
         row("wrong-slip-conflict-word.py", "PFPPP", "other-payload", {"“CONFLICT” is not a valid reply"});
         row("wrong-deletes-journal.py", "PPFP-", "kill", {"leaves: lab.sqlite-journal", "deletes the -journal or -wal file"});

@@ -129,7 +129,16 @@ private Q_SLOTS:
         QTest::newRow("waits") << codeAfterHints(4) << "";
         QTest::newRow("the primary key") << codeAfterHints(3) << "race-constraint-error";
         QTest::newRow("a deferred BEGIN") << codeAfterHints(4).replace("BEGIN IMMEDIATE", "BEGIN") << "race-lock-error";
-        QTest::newRow("switches to WAL") << codeAfterHints(4).replace("synchronous=OFF", "journal_mode=WAL") << "";
+        QTest::newRow("switches to WAL") << codeAfterHints(4).replace("synchronous=OFF", "journal_mode=WAL") << "race-wal-switch";
+        const QString retries = R"(for attempts_left in reversed(range(100)):
+        try:
+            db.execute("PRAGMA journal_mode=WAL")
+            break
+        except sqlite3.OperationalError:
+            if not attempts_left:
+                raise
+            __import__("time").sleep(0.1))";
+        QTest::newRow("retries the switch") << codeAfterHints(4).replace("db.execute(\"PRAGMA synchronous=OFF\")", retries) << "";
         QTest::newRow("no timeout") << codeAfterHints(4).replace("timeout=10", "timeout=0") << "race-short-timeout";
     }
     SLOW void theLoserOfARaceGetsAWarning()

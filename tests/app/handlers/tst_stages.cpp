@@ -73,17 +73,16 @@ private Q_SLOTS:
                      .arg(lineOf("        run(db,")));
     }
 
-    SLOW EXHAUSTIVE void thePowerCutLeavesItsFixToTheHints()
+    SLOW EXHAUSTIVE void thePowerCutNamesTheLevelAndItsRemedy()
     {
         const HistorySample histories;
         for (const char *level : {"OFF", "FULL"}) {
             const auto failure = run(codeAfterHints(4).replace("OFF", level), ProgramStage::PowerCut).firstFailure();
             QVERIFY(failure);
-            const QString text = FailureReport::of(failure.value_or(ProgramFailure())).explanation() +
-                                 storyOf(failure.value_or(ProgramFailure())).join(u' ');
-            const QString settings = QString("In effect: synchronous=%1, journal_mode=DELETE.").arg(level);
-            QVERIFY2(text.contains("had not reached the disk") && text.count(settings) == 2, qPrintable(text));
-            QVERIFY2(!QString(text).remove(settings).contains("synchronous"), qPrintable(text));
+            const QString text = FailureReport::of(failure.value_or(ProgramFailure())).explanation();
+            QVERIFY2(text.startsWith(QString("With synchronous=%1 and journal_mode=DELETE").arg(level)) &&
+                         text.contains("PRAGMA synchronous=EXTRA"),
+                     qPrintable(text));
         }
     }
 

@@ -119,7 +119,8 @@ QList<LineMark> ResultPane::marksIn(const QString &fileName) const
     const int position = m_playback ? int(m_viewer.position()) : 0;
     QList<LineMark> marks = position > 0 ? playbackMarks(*m_playback, position, fileName) : QList<LineMark>();
     if (m_playback && m_playback->violation) {
-        const bool showsCause = m_cause && position == m_playback->events.size() && QFileInfo(m_cause->file).fileName() == fileName;
+        const bool showsCause = m_cause && position == m_playback->events.size() &&
+                                QFileInfo(m_cause->file).fileName() == fileName;
         marks = withCauseMark(marks, showsCause ? m_cause : std::nullopt);
     }
     // Only the Python runner reports exceptions as events.

@@ -408,6 +408,34 @@ private Q_SLOTS:
         QCOMPARE(stored(), "stored\n");
     }
 
+    SLOW void theFirstHintIsAboutTheLastMistake()
+    {
+        const HistorySample histories;
+        openStage(ProgramStage::Conflict);
+        const QString general = stageText(ProgramStage::Conflict).hints.constFirst();
+        testCode(
+            codeAfterHints(2).replace("rid=?\",", "rid=? AND payload=?\",").replace("(scope, rid))", "(scope, rid, payload))"));
+        const auto isFault = [](const LineMark &mark) { return mark.kind == LineMark::Kind::Fault; };
+        QTRY_COMPARE(std::ranges::count_if(editor().marks(), isFault), 1);
+        QCOMPARE(editor().marks().constFirst().line, statementLine("SELECT payload"));
+        keepPicture("payload-in-lookup");
+        click("codingHint");
+        QVERIFY2(task().section("Hint 1 of 3", 1).contains("also filters by payload") && !task().contains(general),
+                 qPrintable(task()));
+        keepPicture("hint-for-mistake");
+
+        testCode(codeAfterHints(2).replace("{old[1]}", "{old[1] + 1}")); // Its cause is unknown, and it fails the first stage.
+        QTRY_VERIFY(!editor().marks().isEmpty());
+        QCOMPARE(std::ranges::count_if(editor().marks(), isFault), 0);
+        click("codingHint");
+        const QString hint = task().section("Hint 1 of 3", 1);
+        QVERIFY2(hint.contains("Actual: REPLAY 2") && hint.contains(stageText(ProgramStage::Replay).hints.constFirst()),
+                 qPrintable(hint));
+
+        testCode(codeAfterHints(2));
+        QVERIFY(task().contains(general));
+    }
+
     void hintsComeOneAtATime()
     {
         openStage();
@@ -554,9 +582,9 @@ private Q_SLOTS:
         testCode(codeAfterHints(2));
         const int record = statementLine("INTO requests"), job = statementLine("INTO jobs");
         QCOMPARE(title(), QString("A crash before line %1 creates a duplicate job.").arg(record));
-        QVERIFY2(detail().contains(QString("Line %1 had already committed").arg(job)), qPrintable(detail()));
+        QVERIFY2(detail().contains(QString("the INSERT at line %1 committed by itself").arg(job)), qPrintable(detail()));
         const LineMark kill{record, LineMark::Kind::Current, QString("killed before line %1").arg(record), false, true};
-        QTRY_COMPARE(editor().marks(), (QList<LineMark>{{job, LineMark::Kind::Fault, "✕ this line causes the failure"}, kill}));
+        QTRY_COMPARE(editor().marks(), QList{kill}); // Both INSERTs are correct.
         QCOMPARE(find<QPushButton>("stage2")->text(), "✓ 2 Conflict");
         QCOMPARE(rowCounts(), "2 1");
         QCOMPARE(trace().rows().value(trace().rowWith("killed")).line, record);
@@ -641,13 +669,13 @@ private Q_SLOTS:
         QCOMPARE(title(), "A power cut loses an acknowledged job.");
         QTRY_VERIFY(find<QSlider>("playbackPosition")->isVisible());
         QCOMPARE(rowCounts(), "0 0");
-        QCOMPARE(editor().marks().value(0).line, statementLine("COMMIT"));
+        QCOMPARE(editor().marks().value(0).line, statementLine("synchronous"));
         keepPicture("power");
         QVERIFY(stepTo("Reply: NEW 1"));
         QCOMPARE(rowCounts(), "1 1");
         testCode(codeAfterHints(4).replace("synchronous=OFF", "syncronous=EXTRA"));
         QCOMPARE(title(), "A power cut loses an acknowledged job.");
-        QVERIFY2(detail().contains("rolls back the last commit") && detail().contains("misspells"), qPrintable(detail()));
+        QVERIFY2(detail().contains("synchronous=EXTRA") && detail().contains("misspells"), qPrintable(detail()));
         QTRY_VERIFY(find<QSlider>("playbackPosition")->isVisible());
         QCOMPARE(rowCounts(), "0 0");
         QCOMPARE(editor().marks().value(0),

@@ -205,8 +205,9 @@ private Q_SLOTS:
         QCOMPARE(labelsAt(lineOf("old = ")), "no row · old = None");
         checkFit("step");
         click("tryContinue1");
-        QCOMPARE(title(), "The retry created a duplicate job.");
-        QVERIFY(detail().endsWith("It had committed a job, but no record."));
+        QCOMPARE(title(), QString("A crash before line %1 creates a duplicate job.").arg(fatal));
+        QVERIFY2(detail().startsWith("The job was committed without its record") && detail().contains("one transaction"),
+                 qPrintable(detail()));
         checkFit("duplicate");
         QTest::keyClick(pane().findChild<QSlider *>("tryPosition"), Qt::Key_Home);
         QVERIFY(rows("jobs") == 0 && title().contains("earlier moment"));
@@ -260,7 +261,7 @@ private Q_SLOTS:
         openCode(codeAfterHints(3).replace("db.execute(\"COMMIT\")", "pass"));
         clickLineNumber(lineOf("INSERT INTO requests"));
         click("trySend", 2);
-        QVERIFY2(detail().startsWith("Is COMMIT missing?"), qPrintable(detail()));
+        QVERIFY2(detail().endsWith("Execute COMMIT after the last write."), qPrintable(detail()));
         editor()->replaceCode(codeAfterHints(3));
         click("trySend");
         QCOMPARE(detail(), "Send the same request again to retry it.");
@@ -309,7 +310,7 @@ private Q_SLOTS:
         QVERIFY(rows("charges") == 1 && detail().contains("charge 1"));
         checkFit("payment-killed");
         click("trySend");
-        QCOMPARE(title(), "One request has a duplicate charge.");
+        QCOMPARE(title(), QString("A crash before line %1 creates a duplicate charge.").arg(lineOf("services.charge") + 1));
         QVERIFY(rows("jobs") == 1 && !cell("jobs", 0, RowsModel::GoneRole).toBool() && rows("charges") == 2);
         checkFit("payment-twice");
     }
@@ -361,7 +362,7 @@ private Q_SLOTS:
                 !m_page->findChild<QPushButton *>("tryRelay")->isVisible());
         QTest::keyClick(m_page->findChild<QComboBox *>("tryService"), Qt::Key_Down);
         click("trySend");
-        QCOMPARE(title(), "One request has a duplicate job.");
+        QCOMPARE(title(), "The program creates a duplicate job.");
         QCOMPARE(cell("jobs", 5, Qt::DisplayRole).toString(), "10:00");
         checkFit("client");
     }
