@@ -76,7 +76,8 @@ private:
     bool writesNoJournal() const
     {
         const auto isLogged = [](const FileOp &op) { return op.role == FileRole::Journal || op.role == FileRole::Wal; };
-        return m_step.cut && m_step.cut->lostFiles.isEmpty() && std::ranges::none_of(m_step.cut->loss.trace.ops, isLogged);
+        return m_step.cut && !m_step.cut->settings && m_step.cut->lostFiles.isEmpty() && !m_step.cut->loss.trace.ops.empty() &&
+               std::ranges::none_of(m_step.cut->loss.trace.ops, isLogged);
     }
 
     Finding missingJournal() const

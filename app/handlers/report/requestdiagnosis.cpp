@@ -43,8 +43,8 @@ public:
     Finding first() const
     {
         for (const auto rule : {&RequestRules::formattedSql, &RequestRules::invalidReply, &RequestRules::missingCommit,
-                                &RequestRules::payloadInLookup, &RequestRules::unrecognisedRetry, &RequestRules::confusedKeys,
-                                &RequestRules::falseConflict, &RequestRules::unusualValue}) {
+                                &RequestRules::unusualValue, &RequestRules::payloadInLookup, &RequestRules::unrecognisedRetry,
+                                &RequestRules::confusedKeys, &RequestRules::falseConflict}) {
             if (Finding found = (this->*rule)())
                 return found;
         }

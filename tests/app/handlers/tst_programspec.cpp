@@ -165,7 +165,8 @@ private Q_SLOTS:
             for (const ProgramCheck check : assignment.stage(*stage).checks) {
                 for (int fault = 0; fault <= int(ProgramFault::WrongJob); ++fault) {
                     for (const Kind kind : std::as_const(kinds)) {
-                        const ProgramStep step{.kind = kind};
+                        const auto cut = kind == Kind::PowerCut ? std::make_shared<const PowerCutFinding>() : nullptr;
+                        const ProgramStep step{.kind = kind, .cut = cut};
                         ProgramFailure failure{check, {ProgramFault(fault)}, {{step, {}, {.runs = {ProgramRun()}}}}};
                         failure.assignment = &assignment;
                         const QString lesson = diagnosisOf(failure).lesson;
