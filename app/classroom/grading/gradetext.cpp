@@ -121,8 +121,9 @@ QString omissionText(const ProgramReport &report)
 QString failedCheckText(const ProgramFailure &failure)
 {
     const TraceEntry *error = failure.codingError();
-    return ProgramText::tr("Check “%1” failed: %2")
-        .arg(programCheckId(failure.check), error ? error->text + u'.' : FailureReport::of(failure).headline);
+    const FailureReport report = FailureReport::of(failure);
+    const QString text = error ? error->text + u'.' : misspeltReply(failure).isEmpty() ? report.headline : report.explanation();
+    return ProgramText::tr("Check “%1” failed: %2").arg(programCheckId(failure.check), text);
 }
 
 /// What became of the files that were not graded.

@@ -180,7 +180,7 @@ ProgramFailure InteractiveRun::counterexample() const
 {
     const Failure found = failure.value_or(Failure());
     ProgramFailure example{.violation = found.violation, .steps = {}, .assignment = assignment};
-    for (const Attempt &attempt : attempts.first(found.lastAttempt + 1)) {
+    for (const Attempt &attempt : attempts) {
         ProgramRun run{attempt.exchange, attempt.status.end};
         run.end.trace = attempt.status.progress.trace;
         ExecutedStep step{{.request = run.exchange.request, .entry = run.exchange.entry}, {}, {{run}, {}, attempt.contents}};

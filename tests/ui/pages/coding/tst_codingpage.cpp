@@ -408,7 +408,7 @@ private Q_SLOTS:
         QCOMPARE(stored(), "stored\n");
     }
 
-    SLOW void theFirstHintIsAboutTheLastMistake()
+    SLOW EXHAUSTIVE void theFirstHintIsAboutTheLastMistake()
     {
         const HistorySample histories;
         openStage(ProgramStage::Conflict);
@@ -745,7 +745,7 @@ private Q_SLOTS:
         QCOMPARE(status(ProgramCheck::Replay), "✓ passed");
         QCOMPARE(status(ProgramCheck::Random), "– not run");
         QCOMPARE(editor("ownSource").code(), stored(source));
-        QTRY_COMPARE(editor("ownSource").marks().size(), 2); // The cause and the kill.
+        QTRY_COMPARE(editor("ownSource").marks().size(), 1); // The kill. No line is wrong.
         QVERIFY(QSettings().value("ownProgram").toString().endsWith("each-alone"));
         click("showChecks");
         keepPicture("own");
