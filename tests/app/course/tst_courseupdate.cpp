@@ -38,7 +38,10 @@ class TestCourseUpdate : public QObject
         for (const Question &question : std::ranges::find(m_lessons, id, &Lesson::id)->questions)
             progress.note(id, question.id, {"0", "1", false, 0, m_later.addSecs(seconds)});
     }
-    bool isLesson(const QString &id) const { return std::ranges::count(m_lessons, id, &Lesson::id) > 0; }
+    bool isLesson(const QString &id) const
+    {
+        return std::ranges::count(m_lessons, id, &Lesson::id) > 0 && !id.startsWith("review-");
+    }
     HandIn handIn(const Progress &progress) const { return handInOf(m_lessons, progress, "Fen", m_later); }
     Score scoreOf(const Progress &progress) const { return coreScore(m_lessons, handIn(progress)); }
     QStringList leftOf(const Progress &progress) const
@@ -52,8 +55,9 @@ class TestCourseUpdate : public QObject
 private Q_SLOTS:
     void onlyTheNewLessonsAreLeft()
     {
-        QCOMPARE(leftOf(everything()), QStringList{"11-wal"});
-        QCOMPARE(leftOf(formerPath()), (QStringList{"11-wal", "81-retry-storm", m_outbox}));
+        const QStringList reviews{"review-1", "review-2", "review-3"};
+        QCOMPARE(leftOf(everything()), QStringList{"11-wal"} + reviews);
+        QCOMPARE(leftOf(formerPath()), (QStringList{"11-wal", "81-retry-storm", m_outbox}) + reviews);
         QCOMPARE(formerPath().passedStages().size(), 9);
         QCOMPARE(scoreOf(formerPath()), m_releasedScore);
     }
