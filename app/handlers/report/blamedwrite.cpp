@@ -37,14 +37,13 @@ QList<TraceEntry> callsAndCommittedWrites(const ProgramRun &run)
 }
 
 /// What all passes of the relay did, in order.
-QList<BlamedWrite> relayActions(const QList<ExecutedStep> &steps)
+QList<TraceEntry> relayActions(const QList<ExecutedStep> &steps)
 {
-    QList<BlamedWrite> all;
-    for (qsizetype step = 0; step < steps.size(); ++step) {
-        for (const ProgramRun &run : steps[step].result.runs) {
-            for (const TraceEntry &entry :
-                 run.exchange.entry == EntryPoint::Relay ? callsAndCommittedWrites(run) : QList<TraceEntry>())
-                all.append({step, entry});
+    QList<TraceEntry> all;
+    for (const ExecutedStep &step : steps) {
+        for (const ProgramRun &run : step.result.runs) {
+            if (run.exchange.entry == EntryPoint::Relay)
+                all += callsAndCommittedWrites(run);
         }
     }
     return all;
@@ -52,58 +51,37 @@ QList<BlamedWrite> relayActions(const QList<ExecutedStep> &steps)
 
 /// The last write whose line has changed more rows than the service has answered calls. Nothing if that line wrote with
 /// different values, because it is then unknown which of them concerned the missing email.
-std::optional<BlamedWrite> writeWithoutAnswer(const QList<BlamedWrite> &actions)
+std::optional<TraceEntry> writeWithoutAnswer(const QList<TraceEntry> &actions)
 {
-    const auto answers = std::ranges::count_if(
-        actions, [](const BlamedWrite &one) { return one.statement.service && !one.statement.service->hasTimedOut(); });
+    const auto answers = std::ranges::count_if(actions,
+                                               [](const TraceEntry &one) { return one.service && !one.service->hasTimedOut(); });
     for (auto write = actions.crbegin(); write != actions.crend(); ++write) {
-        if (write->statement.changedRows == 0)
+        if (write->changedRows == 0)
             continue;
-        QList<BlamedWrite> sameLine = actions;
-        sameLine.removeIf([&write](const BlamedWrite &one) {
-            return one.statement.changedRows == 0 || one.statement.source != write->statement.source;
-        });
+        QList<TraceEntry> sameLine = actions;
+        sameLine.removeIf([&write](const TraceEntry &one) { return one.changedRows == 0 || one.source != write->source; });
         qint64 rows = 0;
         bool isOneStatement = true;
-        for (const BlamedWrite &one : std::as_const(sameLine)) {
-            rows += one.statement.changedRows;
-            isOneStatement = isOneStatement && one.statement.text == write->statement.text;
+        for (const TraceEntry &one : std::as_const(sameLine)) {
+            rows += one.changedRows;
+            isOneStatement = isOneStatement && one.text == write->text;
         }
         if (rows <= answers)
             continue;
         if (!isOneStatement)
             return std::nullopt;
         // A statement that selects too many rows already does its harm the first time.
-        return write->statement.changedRows > 1 ? sameLine.constFirst() : *write;
+        return write->changedRows > 1 ? sameLine.constFirst() : *write;
     }
     return std::nullopt;
 }
 
-/// The last write between a call for the email and a call for another.
-std::optional<BlamedWrite> writeAfterCall(const QList<BlamedWrite> &actions, const ServiceCall &repeated)
-{
-    std::optional<BlamedWrite> found;
-    bool followsOwnCall = false;
-    for (const BlamedWrite &action : actions) {
-        if (const auto &call = action.statement.service)
-            followsOwnCall = call->scope == repeated.scope && call->payload == repeated.payload;
-        else if (followsOwnCall)
-            found = action;
-    }
-    return found;
-}
-
 } // namespace
 
-std::optional<BlamedWrite> blamedWrite(const QList<ExecutedStep> &steps, const Violation &violation)
+std::optional<TraceEntry> blamedWrite(const QList<ExecutedStep> &steps)
 {
-    if (violation.fault == ProgramFault::NeedlessCall) {
-        const ServiceCall call = violation.exchange.value_or(Exchange()).calls.value(0);
-        return call.outcome == ServiceCall::Outcome::Rejected ? std::nullopt : writeAfterCall(relayActions(steps), call);
-    }
     // A relay that still makes calls may be blocked by another email.
-    if (violation.fault != ProgramFault::MissingEffect || steps.isEmpty() ||
-        !steps.constLast().result.runs.value(0).exchange.calls.isEmpty())
+    if (steps.isEmpty() || !steps.constLast().result.runs.value(0).exchange.calls.isEmpty())
         return std::nullopt;
     return writeWithoutAnswer(relayActions(steps));
 }

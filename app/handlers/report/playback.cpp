@@ -1,6 +1,5 @@
 #include "handlers/report/playback.h"
 
-#include "handlers/report/blamedwrite.h"
 #include "handlers/report/runtext.h"
 #include "handlers/report/traceevents.h"
 #include "handlers/tracing/tracerecorder.h"
@@ -174,16 +173,10 @@ public:
         if (steps.isEmpty())
             return m_playback;
         showTables(steps.constFirst().before.files);
-        const auto write = violation ? blamedWrite(steps, *violation) : std::nullopt;
-        qsizetype writeEvent = -1;
         for (const ExecutedStep &step : steps) {
             m_lastStepStart = m_playback.events.size();
-            for (const auto &[key, pending] : pendingEventsOf(step, *m_playback.assignment, Playback::maxEventsOfProcess)) {
-                if (write && &step == &steps[write->step] && key >= write->statement.order && writeEvent < 0 &&
-                    pending.event.kind == PlaybackKind::Statement && pending.event.source == write->statement.source)
-                    writeEvent = m_playback.events.size();
+            for (const auto &[key, pending] : pendingEventsOf(step, *m_playback.assignment, Playback::maxEventsOfProcess))
                 add(pending);
-            }
             if (step.step.runsProgram() && showTables(step.result.files))
                 add({{PlaybackKind::State,
                       0,
@@ -193,8 +186,6 @@ public:
         }
         if (violation && !m_error)
             m_playback.blame(*violation, steps.constLast().result.contents.jobs, exchangesOf(steps), m_lastStepStart);
-        if (writeEvent >= 0)
-            m_playback.events[writeEvent].isWrong = true;
         return m_error ? Result<Playback>(*m_error) : m_playback;
     }
 

@@ -168,7 +168,7 @@ private:
     /// Whether jobs with equal contents have too few effects between them. Only the program knows which job a key stands for.
     bool isAmbiguous() const { return !m_ownEffects.isEmpty() && m_ownEffects.size() < m_jobs.size(); }
 
-    ProgramDiagnosis whyMissing(const std::optional<BlamedWrite> &write) const
+    ProgramDiagnosis whyMissing(const std::optional<TraceEntry> &write) const
     {
         using enum ServiceCall::Outcome;
         QList<ServiceCall> calls = m_calls; // They may include those for another request with the same contents.
@@ -182,8 +182,8 @@ private:
         const auto lost = std::ranges::count_if(calls, isLost);
         const QString remedy = m_assignment.hasRelay ? remedyForMarking() : remedyForTimeout();
         // After a timeout, a write for one row may be correct, and the handling of the timeout wrong.
-        const bool marksOtherRows = write && write->statement.changedRows > 1;
-        const auto source = write && (lost == 0 || marksOtherRows) ? write->statement.source : std::nullopt;
+        const bool marksOtherRows = write && write->changedRows > 1;
+        const auto source = write && (lost == 0 || marksOtherRows) ? write->source : std::nullopt;
         if (lost > 1 && lost == calls.size() && !isAmbiguous())
             return {ProgramText::tr("All %1 calls for it timed out without arriving, and then the program gave up. An outage can "
                                     "outlast any number of attempts.")
@@ -211,21 +211,15 @@ private:
         if (m_assignment.entry == EntryPoint::Send)
             return {ProgramText::tr("%1() is never called.").arg(m_service.function),
                     {.remedy = ProgramText::tr("Only the server can create the job.")}};
-        const auto write = blamedWrite(m_failure.steps, m_violation);
+        const auto write = blamedWrite(m_failure.steps);
         FailureReport report{ProgramText::tr("%1 leaves a job without its %2.").arg(m_fault, m_effect), whyMissing(write)};
-        if (write)
-            report.diagnosis.cause += u' ' +
-                                      writeText(ProgramText::tr(
-                                                    "The write at line %1 was committed, and later passes skip the email: “%2”."),
-                                                *write);
-        return report;
-    }
-
-    static QString writeText(const QString &sentence, const BlamedWrite &write)
-    {
         constexpr qsizetype kLongestSql = 140;
-        return sentence.arg(QString::number(lineOfEntry(&write.statement)),
-                            inOneLine(write.statement.text.simplified(), kLongestSql));
+        if (write)
+            report.diagnosis.cause += u' ' + ProgramText::tr(
+                                                 "The write at line %1 was committed, and later passes skip the email: “%2”.")
+                                                 .arg(QString::number(lineOfEntry(&*write)),
+                                                      inOneLine(write->text.simplified(), kLongestSql));
+        return report;
     }
 
     FailureReport withoutJob() const
@@ -261,14 +255,7 @@ private:
         const QString headline = ProgramText::tr("The relay keeps calling after everything is delivered.");
         if (abandonsWrites(m_failure.lastRun().end))
             return {headline, missingCommitDiagnosis()};
-        const auto write = blamedWrite(m_failure.steps, m_violation); // Either it or the query may be wrong.
-        return {headline,
-                {write
-                     ? writeText(
-                           ProgramText::tr("The write at line %1 was committed, but later passes still select the email: “%2”."),
-                           *write)
-                     : ProgramText::tr("Nothing that the relay commits says that this email was sent, so every pass repeats it."),
-                 remedyForMarking()}};
+        return {headline, {.remedy = remedyForMarking()}};
     }
 
     FailureReport heldLock() const

@@ -372,8 +372,6 @@ def relay(path):
                                                          "    db.execute('UPDATE outbox SET sent=1')\n"}
                                           << "no call"
                                           << "sent=1";
-        QTest::newRow("selects sent rows") << "first" << QStringList{"sent=0", "sent<2"} << "still select"
-                                           << "sent=1";
     }
     SLOW void aFailureShowsTheWriteThatCausedIt()
     {
@@ -386,9 +384,6 @@ def relay(path):
         QVERIFY(!failure.steps.isEmpty());
         const QString explanation = FailureReport::of(failure).explanation();
         QVERIFY2(explanation.contains(cause) && explanation.contains("UPDATE outbox SET " + write), qPrintable(explanation));
-        QList<Playback::Event> marked = eventsOf(failure, Playback::Event::Kind::Statement);
-        marked.removeIf([](const Playback::Event &one) { return !one.isWrong; });
-        QVERIFY(std::ranges::any_of(marked, [&write](const Playback::Event &one) { return one.detail.contains(write); }));
     }
 
     SLOW void aSettingThatIsNotInEffectIsNamed()
