@@ -465,6 +465,10 @@
         <source>The next job ID that no job has and no record refers to.</source>
         <translation>어떤 작업도 쓰지 않고 어떤 완료 기록도 가리키지 않는 다음 작업 번호.</translation>
     </message>
+    <message>
+        <source>Switch to WAL once, before any worker starts.</source>
+        <translation>WAL 모드로는 worker를 시작하기 전에 한 번만 바꿉니다.</translation>
+    </message>
 </context>
 <context>
     <name>CodingHeadline</name>
@@ -527,6 +531,10 @@
     <message>
         <source>Passed, with %1 warnings.</source>
         <translation>통과했지만 경고가 %1개 있습니다.</translation>
+    </message>
+    <message>
+        <source>In your last test: %1</source>
+        <translation>마지막 테스트 결과: %1</translation>
     </message>
 </context>
 <context>
@@ -5245,11 +5253,11 @@
     </message>
     <message>
         <source>killed %1</source>
-        <translation>종료 지점 %1</translation>
+        <translation>%1에 강제 종료</translation>
     </message>
     <message>
         <source>killed: %1</source>
-        <translation>종료 지점: %1</translation>
+        <translation>%1에 강제 종료</translation>
     </message>
     <message>
         <source>retry: %1</source>
@@ -6559,6 +6567,58 @@
         <source>%1 has a missing or invalid field, or exceeds a limit: %2 lessons, %3 answers per lesson, %4 characters per answer, or %5 characters of code.</source>
         <translation>%1 파일에 빠지거나 잘못된 필드가 있거나, 한도(수업 %2개, 수업당 답 %3개, 답당 %4자, 코드 %5자)를 넘었습니다.</translation>
     </message>
+    <message>
+        <source>retries</source>
+        <translation>재시도</translation>
+    </message>
+    <message>
+        <source>requests that a client gave up on</source>
+        <translation>클라이언트가 포기한 요청</translation>
+    </message>
+    <message>
+        <source>backoff from %1</source>
+        <translation>백오프 %1부터</translation>
+    </message>
+    <message>
+        <source>no backoff</source>
+        <translation>백오프 없음</translation>
+    </message>
+    <message>
+        <source>attempt limit: %1</source>
+        <translation>최대 %1번 시도</translation>
+    </message>
+    <message>
+        <source>Separate processes keep calling `relay`.</source>
+        <translation>별도의 전달 프로세스들이 `relay`를 계속 호출합니다.</translation>
+    </message>
+    <message>
+        <source>The email service deduplicates by `message_id`.</source>
+        <translation>메일 서비스는 `message_id`로 중복을 제거합니다.</translation>
+    </message>
+    <message>
+        <source>The email service does not deduplicate.</source>
+        <translation>메일 서비스는 중복을 제거하지 않습니다.</translation>
+    </message>
+    <message>
+        <source>`charge` deduplicates by its second argument, if there is one, and keeps those keys for ever.</source>
+        <translation>`charge`는 두 번째 인자가 있으면 그 키로 중복을 제거하며, 키를 영구히 보관합니다.</translation>
+    </message>
+    <message>
+        <source>The workers share the cache, which runs on another machine.</source>
+        <translation>캐시는 다른 컴퓨터에 있고, 모든 워커가 함께 씁니다.</translation>
+    </message>
+    <message>
+        <source>survives</source>
+        <translation>견딤</translation>
+    </message>
+    <message>
+        <source>fails</source>
+        <translation>실패</translation>
+    </message>
+    <message>
+        <source>fails if killed %1</source>
+        <translation>실패 (종료 지점: %1)</translation>
+    </message>
 </context>
 <context>
     <name>LevelGrid</name>
@@ -6887,10 +6947,6 @@
         <translation>%1 응답</translation>
     </message>
     <message>
-        <source>committed the duplicate</source>
-        <translation>중복 작업을 커밋함</translation>
-    </message>
-    <message>
         <source>the power cut undid this commit</source>
         <translation>전원 차단으로 이 커밋이 사라짐</translation>
     </message>
@@ -6903,16 +6959,12 @@
         <translation>%1번 줄 직전에 강제 종료됨</translation>
     </message>
     <message>
-        <source>after this commit, the email is skipped</source>
-        <translation>이 커밋 뒤로 메일을 건너뜀</translation>
-    </message>
-    <message>
-        <source>after this commit, the email is still selected</source>
-        <translation>이 커밋 뒤에도 메일을 조회함</translation>
-    </message>
-    <message>
         <source>this line causes the failure</source>
         <translation>이 줄이 실패의 원인</translation>
+    </message>
+    <message>
+        <source>the failure shows here</source>
+        <translation>여기서 실패가 드러남</translation>
     </message>
 </context>
 <context>
@@ -7254,14 +7306,6 @@
         <translation>프로그램이 중단되었습니다.</translation>
     </message>
     <message>
-        <source>The program replies before its last changes are durable. In WAL mode, PRAGMA synchronous=NORMAL defers the fsync.</source>
-        <translation>프로그램이 마지막 변경의 지속성이 보장되기 전에 응답합니다. WAL 모드에서 PRAGMA synchronous=NORMAL은 fsync를 뒤로 미룹니다.</translation>
-    </message>
-    <message>
-        <source>wrong reply</source>
-        <translation>잘못된 응답</translation>
-    </message>
-    <message>
         <source>Power cuts were simulated with a disk model (cut points: %1, disk states: %2).</source>
         <translation>디스크 모델로 전원 차단을 시뮬레이션했습니다(차단 시점 %1개, 디스크 상태 %2가지).</translation>
     </message>
@@ -7354,40 +7398,8 @@
         <translation>요청 %1</translation>
     </message>
     <message>
-        <source>The second process’s result: %1</source>
-        <translation>두 번째 프로세스의 결과: %1</translation>
-    </message>
-    <message>
-        <source>The program does not finish, and the client times out.</source>
-        <translation>프로그램이 끝나지 않아 클라이언트에서 타임아웃이 발생합니다.</translation>
-    </message>
-    <message>
         <source>Reply: %1</source>
         <translation>응답: %1</translation>
-    </message>
-    <message>
-        <source>duplicate job</source>
-        <translation>작업 중복</translation>
-    </message>
-    <message>
-        <source>lost job</source>
-        <translation>작업 유실</translation>
-    </message>
-    <message>
-        <source>blocked by a record without a job</source>
-        <translation>작업 없이 남은 기록 때문에 처리 불가</translation>
-    </message>
-    <message>
-        <source>request never completes</source>
-        <translation>요청이 끝내 처리되지 않음</translation>
-    </message>
-    <message>
-        <source>corrupt database</source>
-        <translation>데이터베이스 손상</translation>
-    </message>
-    <message>
-        <source>wrong payload in the job</source>
-        <translation>작업의 요청 내용이 다름</translation>
     </message>
     <message>
         <source>NEW with the ID of a new job</source>
@@ -7578,10 +7590,6 @@
         <translation>어떤 응답에도 해당하지 않는 작업 %1(내용 %2)</translation>
     </message>
     <message>
-        <source>These are two different keys. Compare the scope and the request ID separately and exactly.</source>
-        <translation>이 둘은 서로 다른 키입니다. scope와 요청 번호를 각각 정확히 비교하세요.</translation>
-    </message>
-    <message>
         <source>A retry 23 hours later is replayed</source>
         <translation>23시간 뒤의 재시도에도 저장된 결과를 돌려준다</translation>
     </message>
@@ -7594,20 +7602,8 @@
         <translation>이 검사는 선택하지 않았습니다.</translation>
     </message>
     <message>
-        <source>Reply: none</source>
-        <translation>응답: 없음</translation>
-    </message>
-    <message>
         <source>“%1…%2” (%3 characters)</source>
         <translation>“%1…%2”(%3자)</translation>
-    </message>
-    <message>
-        <source>A busy database is not a conflict. Exit without a final reply, and the client will retry.</source>
-        <translation>데이터베이스가 잠겨 있는 것은 충돌이 아닙니다. 최종 응답 없이 종료하면 클라이언트가 재시도합니다.</translation>
-    </message>
-    <message>
-        <source>The program writes no journal file, so SQLite cannot roll back a partial commit. Check PRAGMA journal_mode.</source>
-        <translation>프로그램이 저널 파일을 쓰지 않으므로 SQLite가 일부만 기록된 커밋을 롤백할 수 없습니다. PRAGMA journal_mode를 확인하세요.</translation>
     </message>
     <message>
         <source>The process holds no file lock, and is paused before this operation: %1.</source>
@@ -7688,10 +7684,6 @@
     <message>
         <source>Claimed in the hand-in, but not confirmed: %1.</source>
         <translation>제출물에는 통과로 적혀 있지만 확인되지 않은 단계: %1.</translation>
-    </message>
-    <message>
-        <source>Check “%1” failed: %2.</source>
-        <translation>‘%1’ 검사 실패: %2.</translation>
     </message>
     <message>
         <source>Not run: %1.</source>
@@ -7826,14 +7818,6 @@
         <translation>%1 이미 응답한 작업이 사라집니다.</translation>
     </message>
     <message>
-        <source>Line %1 had already committed the job, but no record, so the retry inserted another.</source>
-        <translation>%1번 줄이 완료 기록 없이 작업만 커밋했기 때문에 재시도가 작업을 또 삽입했습니다.</translation>
-    </message>
-    <message>
-        <source>The client already had its reply, so it never retries. Reply only after COMMIT.</source>
-        <translation>클라이언트는 이미 응답을 받았으므로 재시도하지 않습니다. COMMIT한 뒤에만 응답하세요.</translation>
-    </message>
-    <message>
         <source>Expected: %1. Actual: %2</source>
         <translation>기대한 결과: %1. 실제 결과: %2</translation>
     </message>
@@ -7874,36 +7858,8 @@
         <translation>새로 생긴 파일: %1</translation>
     </message>
     <message>
-        <source>The program is still waiting, so the client gives up for now.</source>
-        <translation>프로그램이 계속 대기하므로 클라이언트가 일단 포기합니다.</translation>
-    </message>
-    <message>
         <source>The server’s time zone is %1.</source>
         <translation>서버의 시간대는 %1입니다.</translation>
-    </message>
-    <message>
-        <source>Is COMMIT missing? SQLite rolls back a transaction that is still open when the program exits.</source>
-        <translation>COMMIT을 빠뜨리지 않았나요? 프로그램이 종료될 때 열려 있는 트랜잭션은 SQLite가 롤백합니다.</translation>
-    </message>
-    <message>
-        <source>The program deletes the -journal or -wal file, which SQLite needs to recover from a crash. Leave them to SQLite.</source>
-        <translation>프로그램이 -journal 또는 -wal 파일을 삭제합니다. 비정상 종료 후 복구에 필요한 파일이므로 SQLite에 맡겨 두세요.</translation>
-    </message>
-    <message>
-        <source>If BEGIN fails, do not carry on without a transaction. Exit without a final reply, and the client will retry.</source>
-        <translation>BEGIN이 실패하면 트랜잭션 없이 계속 진행하지 마세요. 최종 응답 없이 종료하면 클라이언트가 재시도합니다.</translation>
-    </message>
-    <message>
-        <source>After an error, roll back before you try again, and reply only after COMMIT has succeeded.</source>
-        <translation>오류가 나면 롤백한 뒤에 다시 시도하고, COMMIT이 성공한 뒤에만 응답하세요.</translation>
-    </message>
-    <message>
-        <source>The same request ID in another scope is a new request. Look up the scope and the request ID together.</source>
-        <translation>요청 번호가 같아도 scope가 다르면 새 요청입니다. scope와 요청 번호를 함께 조회하세요.</translation>
-    </message>
-    <message>
-        <source>Another request ID is a new request, even with the same scope or payload. It needs its own job.</source>
-        <translation>scope나 요청 내용이 같아도 요청 번호가 다르면 새 요청이므로 작업을 따로 만들어야 합니다.</translation>
     </message>
     <message>
         <source>An argument that begins with “-” is data here, not an option.</source>
@@ -8222,10 +8178,6 @@
         <translation>%1번 줄은 트랜잭션을 시작하지 않습니다. isolation_level=None에서는 BEGIN을 직접 실행해야 합니다.</translation>
     </message>
     <message>
-        <source>A failed statement does not undo the earlier ones. After an error, execute ROLLBACK instead of COMMIT, and give no final reply.</source>
-        <translation>문장이 실패해도 앞서 실행한 문장은 취소되지 않습니다. 오류가 나면 COMMIT 대신 ROLLBACK을 실행하고, 최종 응답을 보내지 마세요.</translation>
-    </message>
-    <message>
         <source>Some changes had not reached the disk.</source>
         <translation>일부 변경이 디스크에 기록되지 않았습니다.</translation>
     </message>
@@ -8250,20 +8202,8 @@
         <translation>디스크가 가득 차서 %1 도중에 쓰기가 실패합니다.</translation>
     </message>
     <message>
-        <source>The query at line %1 found no row.</source>
-        <translation>%1번 줄의 조회에서 행을 찾지 못했습니다.</translation>
-    </message>
-    <message>
-        <source>The query at line %1 found %2.</source>
-        <translation>%1번 줄의 조회 결과는 %2입니다.</translation>
-    </message>
-    <message>
         <source>Line %1 raised an error that the program caught: “%2”.</source>
         <translation>%1번 줄에서 난 오류를 프로그램이 잡았습니다: “%2”.</translation>
-    </message>
-    <message>
-        <source>invalid reply %1</source>
-        <translation>형식에 맞지 않는 응답 %1</translation>
     </message>
     <message>
         <source>The program used more than %1 GiB of memory.</source>
@@ -8318,18 +8258,6 @@
         <translation>%1 (임시 점수: 최종 점수는 교사가 정합니다)</translation>
     </message>
     <message>
-        <source>Line %1 turns off the journal file, so SQLite cannot roll back a partial commit.</source>
-        <translation>%1번 줄에서 저널 파일을 껐기 때문에 SQLite가 중단된 커밋을 롤백할 수 없습니다.</translation>
-    </message>
-    <message>
-        <source>PRAGMA synchronous is not stored in the file. Set it on every connection.</source>
-        <translation>PRAGMA synchronous는 파일에 저장되지 않습니다. 연결할 때마다 설정하세요.</translation>
-    </message>
-    <message>
-        <source>Line %1 sets the synchronous level.</source>
-        <translation>synchronous 수준은 %1번 줄에서 설정합니다.</translation>
-    </message>
-    <message>
         <source>Line %1 sets an unknown level, which SQLite treats as NORMAL.</source>
         <translation>%1번 줄에 지정한 수준은 없는 값이어서 SQLite가 NORMAL로 처리합니다.</translation>
     </message>
@@ -8340,10 +8268,6 @@
     <message>
         <source>The program did not finish. Check for an endless loop at line %1.</source>
         <translation>프로그램이 끝나지 않았습니다. %1번 줄에 무한 루프가 있는지 확인하세요.</translation>
-    </message>
-    <message>
-        <source>Line %1 committed after the error.</source>
-        <translation>오류가 난 뒤에 %1번 줄에서 커밋했습니다.</translation>
     </message>
     <message>
         <source>The query at line %1 ran before the pause, so it missed the second process’s changes.</source>
@@ -8366,10 +8290,6 @@
         <translation>테이블은 첫 번째 인수로 받은 경로의 데이터베이스에 있습니다. 어떤 파일을 여는지 확인하세요.</translation>
     </message>
     <message>
-        <source>After the error, the program never finishes and keeps the write lock, which blocks every other request. Roll back before you try again.</source>
-        <translation>오류가 난 뒤 프로그램이 쓰기 잠금을 쥔 채 끝나지 않아 다른 요청이 모두 막힙니다. 다시 시도하기 전에 롤백하세요.</translation>
-    </message>
-    <message>
         <source>The tests have changed, so an older Retry Lab may have given a different result.</source>
         <translation>테스트가 바뀌었으므로 이전 버전의 Retry Lab에서는 결과가 달랐을 수 있습니다.</translation>
     </message>
@@ -8382,10 +8302,6 @@
         <translation>이 PRAGMA는 BEGIN보다 먼저 실행하세요.</translation>
     </message>
     <message>
-        <source>%1 is not a valid reply. Expected NEW n, REPLAY n or PAYLOAD_CONFLICT.</source>
-        <translation>올바른 응답이 아닙니다: %1. 응답은 NEW n, REPLAY n, PAYLOAD_CONFLICT 중 하나여야 합니다.</translation>
-    </message>
-    <message>
         <source>%1 or %2</source>
         <translation>%1 또는 %2</translation>
     </message>
@@ -8396,14 +8312,6 @@
     <message>
         <source>In WAL mode, power cuts must also be tested with another connection open. The program then gives no reply, or uses FILE in a way that the disk model does not support.</source>
         <translation>WAL 모드에서는 다른 연결이 열린 상태에서도 전원 차단을 테스트해야 합니다. 이 프로그램은 그 상태에서 응답하지 않거나, 디스크 모델이 지원하지 않는 방식으로 FILE을 사용합니다.</translation>
-    </message>
-    <message>
-        <source>This request never calls fsync, so its changes are not durable. SQLite skips fsync with PRAGMA synchronous=OFF.</source>
-        <translation>이 요청은 fsync를 호출하지 않으므로 변경 내용의 지속성이 보장되지 않습니다. PRAGMA synchronous=OFF에서는 SQLite가 fsync를 생략합니다.</translation>
-    </message>
-    <message>
-        <source>undetected payload conflict</source>
-        <translation>요청 내용 충돌을 감지하지 못함</translation>
     </message>
     <message>
         <source>It is from the Microsoft Store. Install Python from python.org instead.</source>
@@ -8614,20 +8522,12 @@
         <translation>삭제한 저널이 되살아나 마지막 커밋을 롤백합니다.</translation>
     </message>
     <message>
-        <source>They were only in the page cache.</source>
-        <translation>그 변경은 페이지 캐시에만 있었습니다.</translation>
-    </message>
-    <message>
         <source>The process is killed before its call reaches the service.</source>
         <translation>호출이 서비스에 닿기 전에 프로세스가 강제 종료됩니다.</translation>
     </message>
     <message>
         <source>%1() stops with an error.</source>
         <translation>%1() 함수가 오류로 끝납니다.</translation>
-    </message>
-    <message>
-        <source>Meanwhile, in a second process: %1</source>
-        <translation>그사이 두 번째 프로세스: %1</translation>
     </message>
     <message>
         <source>The relay starts a pass.</source>
@@ -8670,44 +8570,16 @@
         <translation>첫 호출(%1)과 두 번째 호출(%2)의 키가 달라, 서비스가 서로 다른 요청으로 처리했습니다.</translation>
     </message>
     <message>
-        <source>duplicate %1</source>
-        <translation>%1 중복</translation>
-    </message>
-    <message>
-        <source>One request has a duplicate %1.</source>
-        <translation>요청 하나에 %1 중복이 생겼습니다.</translation>
-    </message>
-    <message>
         <source>%1 creates a duplicate %2.</source>
-        <translation>%1 %2 처리가 중복됩니다.</translation>
-    </message>
-    <message>
-        <source>at most one %1 for this request</source>
-        <translation>이 요청의 %1 최대 한 건</translation>
-    </message>
-    <message>
-        <source>The job %1 is committed, but no call to %2() was made for it.</source>
-        <translation>%1 작업은 커밋됐지만, 이 작업에 대한 %2() 호출은 없었습니다.</translation>
+        <translation>%1 %2 중복이 생깁니다.</translation>
     </message>
     <message>
         <source>The last call had %1, which another request had already used, so the service did nothing.</source>
         <translation>마지막 호출(%1)은 다른 요청이 이미 쓴 키여서 서비스가 아무것도 하지 않았습니다.</translation>
     </message>
     <message>
-        <source>missing %1</source>
-        <translation>%1 누락</translation>
-    </message>
-    <message>
-        <source>A job is left without its %1.</source>
-        <translation>작업은 있는데 %1 누락이 생겼습니다.</translation>
-    </message>
-    <message>
         <source>%1 leaves a job without its %2.</source>
         <translation>%1 %2 없이 작업만 남습니다.</translation>
-    </message>
-    <message>
-        <source>one %1 for the request %2</source>
-        <translation>%2 요청의 %1 한 건</translation>
     </message>
     <message>
         <source>nothing</source>
@@ -8718,72 +8590,24 @@
         <translation>%1() 함수를 한 번도 호출하지 않습니다.</translation>
     </message>
     <message>
-        <source>a call to %1()</source>
-        <translation>%1() 호출</translation>
-    </message>
-    <message>
         <source>Only the server can create the job.</source>
         <translation>작업은 서버만 만들 수 있습니다.</translation>
-    </message>
-    <message>
-        <source>email without a job</source>
-        <translation>작업 없는 메일</translation>
-    </message>
-    <message>
-        <source>An email has no committed job.</source>
-        <translation>커밋된 작업이 없는데 메일이 나갔습니다.</translation>
     </message>
     <message>
         <source>%1 leaves an email without a job.</source>
         <translation>%1 작업 없이 메일만 남습니다.</translation>
     </message>
     <message>
-        <source>emails only for committed jobs</source>
-        <translation>커밋된 작업에만 메일 발송</translation>
-    </message>
-    <message>
         <source>The email was sent before its job was committed, and no rollback can undo it.</source>
         <translation>작업을 커밋하기 전에 메일을 보냈습니다. 메일은 롤백으로 되돌릴 수 없습니다.</translation>
-    </message>
-    <message>
-        <source>wrong scope or payload</source>
-        <translation>잘못된 scope 또는 payload</translation>
     </message>
     <message>
         <source>%1() gets the wrong scope or payload.</source>
         <translation>%1() 함수에 잘못된 scope나 payload를 넘깁니다.</translation>
     </message>
     <message>
-        <source>the request’s scope and payload, unchanged</source>
-        <translation>요청의 scope와 payload 그대로</translation>
-    </message>
-    <message>
-        <source>No request has the scope %1 and the payload %2. Pass both unchanged.</source>
-        <translation>scope %1, payload %2에 해당하는 요청은 없습니다. 두 값을 그대로 넘기세요.</translation>
-    </message>
-    <message>
-        <source>one key for two orders</source>
-        <translation>두 주문에 같은 키</translation>
-    </message>
-    <message>
-        <source>Two orders use the same key.</source>
-        <translation>두 주문이 같은 키를 씁니다.</translation>
-    </message>
-    <message>
-        <source>a new job for each order</source>
-        <translation>주문마다 새 작업</translation>
-    </message>
-    <message>
-        <source>the key of an earlier order: %1</source>
-        <translation>이전 주문의 키: %1</translation>
-    </message>
-    <message>
         <source>The server already knew %1, so the second order got no job of its own.</source>
         <translation>두 번째 주문의 작업은 만들어지지 않았습니다. 서버가 이미 처리한 요청과 키가 같았기 때문입니다: %1</translation>
-    </message>
-    <message>
-        <source>needless call</source>
-        <translation>불필요한 호출</translation>
     </message>
     <message>
         <source>The relay keeps retrying a rejected email.</source>
@@ -8794,100 +8618,28 @@
         <translation>모두 전달한 뒤에도 전달 프로세스가 계속 호출합니다.</translation>
     </message>
     <message>
-        <source>a pass without any call</source>
-        <translation>호출 없이 끝나는 실행</translation>
-    </message>
-    <message>
-        <source>another call for %1</source>
-        <translation>%1에 대한 재호출</translation>
-    </message>
-    <message>
-        <source>Nothing that the relay commits says that this email was sent, so every pass repeats it.</source>
-        <translation>이 메일을 보냈다는 기록이 커밋되지 않아, 실행할 때마다 다시 호출합니다.</translation>
-    </message>
-    <message>
         <source>send() retries after a rejection.</source>
         <translation>send()가 거절된 뒤에도 재시도합니다.</translation>
-    </message>
-    <message>
-        <source>no call after Rejected</source>
-        <translation>Rejected 뒤에는 호출 없음</translation>
-    </message>
-    <message>
-        <source>%1 calls</source>
-        <translation>호출 %1번</translation>
     </message>
     <message>
         <source>The same call will always be rejected. Return FAILED at once.</source>
         <translation>같은 호출은 언제나 거절됩니다. 곧바로 FAILED를 반환하세요.</translation>
     </message>
     <message>
-        <source>call under the write lock</source>
-        <translation>쓰기 잠금을 쥔 채 호출</translation>
-    </message>
-    <message>
         <source>%1() is called while the write lock is held.</source>
         <translation>쓰기 잠금을 쥔 채 %1() 함수를 호출합니다.</translation>
-    </message>
-    <message>
-        <source>no open write transaction during a call</source>
-        <translation>호출하는 동안 열린 쓰기 트랜잭션 없음</translation>
-    </message>
-    <message>
-        <source>wrong result</source>
-        <translation>잘못된 반환값</translation>
     </message>
     <message>
         <source>send() returns %1 instead of %2.</source>
         <translation>send()의 반환값이 %2 대신 %1입니다.</translation>
     </message>
     <message>
-        <source>Every attempt timed out, so the client cannot know whether the job exists.</source>
-        <translation>모든 시도가 타임아웃됐으므로 클라이언트는 작업이 생겼는지 알 수 없습니다.</translation>
-    </message>
-    <message>
-        <source>The server rejected the order, so no job exists.</source>
-        <translation>서버가 주문을 거절했으므로 작업은 없습니다.</translation>
-    </message>
-    <message>
         <source>The server replied with the ID of the job. Return that ID.</source>
         <translation>서버가 작업 번호로 응답했습니다. 그 번호를 반환하세요.</translation>
     </message>
     <message>
-        <source>gives up too early</source>
-        <translation>너무 이른 포기</translation>
-    </message>
-    <message>
         <source>send() gives up after %1.</source>
         <translation>send()가 %1 만에 포기합니다.</translation>
-    </message>
-    <message>
-        <source>retries for about five minutes</source>
-        <translation>약 5분 동안 재시도</translation>
-    </message>
-    <message>
-        <source>UNKNOWN after %1</source>
-        <translation>%1 만에 UNKNOWN</translation>
-    </message>
-    <message>
-        <source>A short outage should not lose an order. Keep retrying for about five minutes.</source>
-        <translation>짧은 장애로 주문을 잃어서는 안 됩니다. 약 5분 동안 계속 재시도하세요.</translation>
-    </message>
-    <message>
-        <source>first wait: %1, longest: %2</source>
-        <translation>첫 대기: %1, 가장 긴 대기: %2</translation>
-    </message>
-    <message>
-        <source>no backoff</source>
-        <translation>백오프 없음</translation>
-    </message>
-    <message>
-        <source>The waits between attempts do not grow enough.</source>
-        <translation>시도 사이의 대기 시간이 충분히 늘어나지 않습니다.</translation>
-    </message>
-    <message>
-        <source>waits that grow to twice the first, and to at least a second</source>
-        <translation>첫 대기의 두 배 이상, 1초 이상으로 늘어나는 대기</translation>
     </message>
     <message>
         <source>no result</source>
@@ -8896,22 +8648,6 @@
     <message>
         <source>%1() does not return.</source>
         <translation>%1() 함수가 반환하지 않습니다.</translation>
-    </message>
-    <message>
-        <source>one pass, and then a return</source>
-        <translation>한 차례 처리한 뒤 반환</translation>
-    </message>
-    <message>
-        <source>a job ID, FAILED or UNKNOWN</source>
-        <translation>작업 번호, FAILED, UNKNOWN 중 하나</translation>
-    </message>
-    <message>
-        <source>%1() raised KeyConflict, because an earlier attempt with this request ID had another payload. Reply PAYLOAD_CONFLICT.</source>
-        <translation>같은 요청 번호의 이전 시도와 payload가 달라 %1() 호출에서 KeyConflict가 발생했습니다. PAYLOAD_CONFLICT로 응답하세요.</translation>
-    </message>
-    <message>
-        <source>%1() raised KeyConflict, because another request had used the same key. Each scope and request ID needs a key of its own.</source>
-        <translation>다른 요청이 같은 키를 썼기 때문에 %1() 호출에서 KeyConflict가 발생했습니다. scope와 요청 번호마다 키가 달라야 합니다.</translation>
     </message>
     <message>
         <source>%1() timed out, and submit() gave no reply.</source>
@@ -8940,10 +8676,6 @@
     <message>
         <source>%1, but the reply is lost</source>
         <translation>%1, 응답은 유실됨</translation>
-    </message>
-    <message>
-        <source>… %1 more calls …</source>
-        <translation>… 호출 %1번 생략 …</translation>
     </message>
     <message>
         <source>At the %1: %2</source>
@@ -9002,10 +8734,6 @@
         <translation>서로 다른 두 요청이 같은 키를 씁니다.</translation>
     </message>
     <message>
-        <source>%1() raised KeyConflict. A rollback frees a row’s ID for the next request, so derive the key from the scope and the request ID.</source>
-        <translation>%1() 호출에서 KeyConflict가 발생했습니다. 롤백된 행의 ID는 다음 요청이 다시 쓰므로, 키는 scope와 요청 번호로 만드세요.</translation>
-    </message>
-    <message>
         <source>Further steps are not shown.</source>
         <translation>이어지는 단계는 생략했습니다.</translation>
     </message>
@@ -9016,10 +8744,6 @@
     <message>
         <source>The process sleeps for %1.</source>
         <translation>프로세스가 %1 동안 대기합니다.</translation>
-    </message>
-    <message>
-        <source>A rejected call will never succeed, so the relay must mark that email as done, or delete it.</source>
-        <translation>거절된 호출은 다시 해도 성공하지 않으므로, 그 메일은 완료로 표시하거나 삭제해야 합니다.</translation>
     </message>
     <message>
         <source>%1 again</source>
@@ -9104,14 +8828,6 @@
     <message>
         <source>A power cut can undo the last commit, so the program fails the strict durability rule.</source>
         <translation>전원 차단으로 마지막 커밋이 취소될 수 있어 엄격한 지속성 기준으로는 실패합니다.</translation>
-    </message>
-    <message>
-        <source>Line %1 prints the reply while the transaction is still open. Reply only after it has committed.</source>
-        <translation>%1번 줄은 트랜잭션이 아직 열려 있을 때 응답을 출력합니다. 커밋한 뒤에 응답하세요.</translation>
-    </message>
-    <message>
-        <source>The retry has the same payload, so it is not a conflict.</source>
-        <translation>재시도의 요청 내용이 같으므로 충돌이 아닙니다.</translation>
     </message>
     <message>
         <source>Durability rule: strict. Every acknowledged job must survive a power cut.</source>
@@ -9426,14 +9142,6 @@
         <translation>규칙 %1/%2: %3</translation>
     </message>
     <message>
-        <source>Line %1 sets synchronous=%2 only after the commit. Set it before BEGIN.</source>
-        <translation>%1번 줄은 커밋이 끝난 뒤에야 synchronous=%2 설정을 합니다. BEGIN 전에 설정하세요.</translation>
-    </message>
-    <message>
-        <source>Line %1 sets synchronous=%2, but not on the connection that commits. The setting belongs to one connection, and is not stored in the file.</source>
-        <translation>%1번 줄의 synchronous=%2 설정은 커밋하는 연결에 적용되지 않습니다. 이 설정은 연결마다 따로이며 파일에 저장되지 않습니다.</translation>
-    </message>
-    <message>
         <source>The process placed its previous order %1 hours ago.</source>
         <translation>이 프로세스는 %1시간 전에 이전 주문을 보냈습니다.</translation>
     </message>
@@ -9450,34 +9158,6 @@
         <translation>클라이언트가 중단된 서버에 과부하를 줍니다.</translation>
     </message>
     <message>
-        <source>at most %1 calls a minute, after the first minute</source>
-        <translation>처음 1분이 지난 뒤에는 1분에 최대 %1번 호출</translation>
-    </message>
-    <message>
-        <source>%1 calls in one minute</source>
-        <translation>1분에 %1번 호출</translation>
-    </message>
-    <message>
-        <source>After the first minute of the outage, it still makes %1 calls in a minute; the limit is %2. Every retry needs a wait that has grown.</source>
-        <translation>서버가 중단되고 1분이 지난 뒤에도 1분에 %1번 호출합니다. 한도는 %2번입니다. 재시도할 때마다 기다리고, 그 시간을 늘려 가야 합니다.</translation>
-    </message>
-    <message>
-        <source>Attempts: %1, %2. The load on the server does not fall while it is trying to recover.</source>
-        <translation>시도 %1번, %2. 서버가 복구하려는 동안에도 부하가 줄지 않습니다.</translation>
-    </message>
-    <message>
-        <source>The same order works in a new process, but this one is %1 hours old. Each call of send() needs its own deadline and waits.</source>
-        <translation>새 프로세스에서는 같은 주문이 성공하지만, 이 프로세스는 시작한 지 %1시간이 지났습니다. 기한과 대기 시간은 send()를 호출할 때마다 새로 정해야 합니다.</translation>
-    </message>
-    <message>
-        <source>It took only %L1 orders for a key to repeat. A whole random UUID does not.</source>
-        <translation>주문 %L1건 만에 같은 키가 다시 나왔습니다. 무작위 UUID를 자르지 않고 쓰면 겹치지 않습니다.</translation>
-    </message>
-    <message>
-        <source>The write at line %1 was committed, but later passes still select the email: %2</source>
-        <translation>%1번 줄의 쓰기가 커밋되었는데도 전달 프로세스가 이 메일을 계속 조회합니다: %2</translation>
-    </message>
-    <message>
         <source>A file named %1 would shadow the Python module “%2”, which can break Flask. Choose another name, such as %3.</source>
         <translation>파일 이름이 %1이면 Python의 ‘%2’ 모듈을 가려 Flask가 동작하지 않을 수 있습니다. %3 같은 다른 이름을 쓰세요.</translation>
     </message>
@@ -9490,36 +9170,8 @@
         <translation>서버는 %1 뒤에 키를 잊었는데, 마지막 시도는 %2 뒤에 시작했습니다. 타임아웃 한 번에 %3씩 걸렸습니다.</translation>
     </message>
     <message>
-        <source>Make the call before the commit, or repeat it on every REPLAY.</source>
-        <translation>커밋 전에 호출하거나, REPLAY로 응답할 때마다 다시 호출하세요.</translation>
-    </message>
-    <message>
-        <source>Its last call timed out without arriving, and was never repeated. After a timeout, it is unknown whether a call took effect.</source>
-        <translation>마지막 호출이 서비스에 도달하지 못해 타임아웃되었는데 다시 호출하지 않았습니다. 타임아웃 뒤에는 호출이 처리되었는지 알 수 없습니다.</translation>
-    </message>
-    <message>
-        <source>waits after a rejection</source>
-        <translation>거절 뒤에 대기함</translation>
-    </message>
-    <message>
         <source>send() waits after a rejection.</source>
         <translation>send()가 거절된 뒤에도 기다립니다.</translation>
-    </message>
-    <message>
-        <source>FAILED at once</source>
-        <translation>즉시 FAILED</translation>
-    </message>
-    <message>
-        <source>FAILED after %1</source>
-        <translation>%1 뒤에 FAILED</translation>
-    </message>
-    <message>
-        <source>It returns %1 after the rejection. Wait only before a retry.</source>
-        <translation>거절되고 %1 뒤에야 반환합니다. 재시도할 때만 기다리세요.</translation>
-    </message>
-    <message>
-        <source>Is COMMIT missing? %1() returns with its transaction open, so SQLite rolls back its writes.</source>
-        <translation>COMMIT을 빠뜨리지 않았나요? %1() 함수가 트랜잭션을 열어 둔 채 반환하므로 SQLite가 그 쓰기를 롤백합니다.</translation>
     </message>
     <message>
         <source>Warning: %1.</source>
@@ -9538,36 +9190,8 @@
         <translation>마지막 호출(%1)이 서비스에 도달하지 못해 타임아웃되었는데 다시 호출하지 않았습니다.</translation>
     </message>
     <message>
-        <source>one %1 for each of the jobs %2</source>
-        <translation>작업 %2에 각각 %1 한 건</translation>
-    </message>
-    <message>
-        <source>The jobs %1 have the same scope and payload, but the service has only %2.</source>
-        <translation>작업 %1의 scope와 payload는 같은데, 서비스에는 %2만 있습니다.</translation>
-    </message>
-    <message>
         <source>The download has these students under another name. If that is a group’s, Canvas copies the score to the other members, unless the assignment grades students individually. Check after the import: %1</source>
         <translation>다음 학생은 제출물에 다른 이름이 붙어 있습니다. 그룹 이름이라면, 학생별로 채점하는 과제가 아닌 한 Canvas가 나머지 구성원에게 점수를 복사합니다. 가져온 뒤에 확인하세요: %1</translation>
-    </message>
-    <message>
-        <source>Both processes handled the same request, and both inserted a job.</source>
-        <translation>두 프로세스가 같은 요청을 처리해서 둘 다 작업을 삽입했습니다.</translation>
-    </message>
-    <message>
-        <source>A kill cannot leave this state; only writes that were not yet synced can. Check that every transaction runs with PRAGMA synchronous=FULL or EXTRA.</source>
-        <translation>이 상태는 강제 종료로는 생기지 않고, 아직 동기화되지 않은 쓰기 때문에만 생깁니다. 모든 트랜잭션이 PRAGMA synchronous=FULL이나 EXTRA로 실행되는지 확인하세요.</translation>
-    </message>
-    <message>
-        <source>The first process’s result: %1</source>
-        <translation>첫 번째 프로세스의 결과: %1</translation>
-    </message>
-    <message>
-        <source>The first process resumes.</source>
-        <translation>첫 번째 프로세스가 재개됩니다.</translation>
-    </message>
-    <message>
-        <source>The second process has to wait, so the first resumes.</source>
-        <translation>두 번째 프로세스가 기다리는 동안 첫 번째 프로세스가 재개됩니다.</translation>
     </message>
     <message>
         <source>During the second call, the system clock is set back by an hour.</source>
@@ -9576,18 +9200,6 @@
     <message>
         <source>The program fails even without the faults that this check injects.</source>
         <translation>이 검사가 주입하는 장애가 없어도 프로그램이 실패합니다.</translation>
-    </message>
-    <message>
-        <source>It still replied %1. Exit without a final reply, and the client will retry.</source>
-        <translation>그런데도 최종 응답(%1)을 보냈습니다. 최종 응답 없이 종료하면 클라이언트가 재시도합니다.</translation>
-    </message>
-    <message>
-        <source>Line %1 had already committed the record, but no job, and the retry did not create one.</source>
-        <translation>%1번 줄에서 작업 없이 완료 기록만 이미 커밋했고, 재시도도 작업을 만들지 않았습니다.</translation>
-    </message>
-    <message>
-        <source>Line %1 tests identity with “is”. Values are compared with == or !=.</source>
-        <translation>%1번 줄의 ‘is’는 같은 객체인지를 검사합니다. 값은 ==나 !=로 비교합니다.</translation>
     </message>
     <message>
         <source>Line %1 calls hash(), whose result differs in every process.</source>
@@ -9682,8 +9294,288 @@
         <translation>올바른 UTF-8 파일이 아닙니다. 다시 내려받거나 Excel에서 ‘CSV UTF-8’ 형식으로 저장하세요.</translation>
     </message>
     <message>
-        <source>The deleted journal reappears and rolls back the last commit. Use WAL mode with synchronous=FULL or, on Linux, PRAGMA synchronous=EXTRA.</source>
-        <translation>삭제한 저널이 되살아나 마지막 커밋이 롤백됩니다. WAL 모드에서 synchronous=FULL을 쓰거나, Linux라면 PRAGMA synchronous=EXTRA를 쓰세요.</translation>
+        <source>Check “%1” failed: %2</source>
+        <translation>‘%1’ 검사 실패: %2</translation>
+    </message>
+    <message>
+        <source>If the key has a record, compare its whole payload with the new one, and reply PAYLOAD_CONFLICT if they differ.</source>
+        <translation>그 키의 완료 기록이 있으면 저장된 내용 전체를 새 요청의 내용과 비교하고, 다르면 PAYLOAD_CONFLICT로 응답하세요.</translation>
+    </message>
+    <message>
+        <source>The program</source>
+        <translation>이 프로그램에서는</translation>
+    </message>
+    <message>
+        <source>Process %1: %2</source>
+        <translation>프로세스 %1: %2</translation>
+    </message>
+    <message>
+        <source>Cause (%1): %2</source>
+        <translation>원인(%1): %2</translation>
+    </message>
+    <message>
+        <source>Cause: %1</source>
+        <translation>원인: %1</translation>
+    </message>
+    <message>
+        <source>Fix: %1</source>
+        <translation>해결: %1</translation>
+    </message>
+    <message>
+        <source>After the error, the program never finishes and keeps the write lock, which blocks every other request.</source>
+        <translation>오류가 난 뒤 프로그램이 끝나지 않고 쓰기 잠금을 계속 쥐고 있어 다른 요청이 모두 막힙니다.</translation>
+    </message>
+    <message>
+        <source>Execute ROLLBACK before you try again.</source>
+        <translation>다시 시도하기 전에 ROLLBACK을 실행하세요.</translation>
+    </message>
+    <message>
+        <source>The program deletes the -journal or -wal file, which SQLite needs to recover from a crash.</source>
+        <translation>SQLite가 비정상 종료 후 복구할 때 필요한 -journal 또는 -wal 파일을 프로그램이 삭제합니다.</translation>
+    </message>
+    <message>
+        <source>Leave these files to SQLite.</source>
+        <translation>이 파일들은 SQLite가 관리하도록 두세요.</translation>
+    </message>
+    <message>
+        <source>The program writes no journal file, so SQLite cannot roll back a partial commit.</source>
+        <translation>프로그램이 저널 파일을 쓰지 않아, 도중에 끊긴 커밋을 SQLite가 롤백할 수 없습니다.</translation>
+    </message>
+    <message>
+        <source>Use PRAGMA journal_mode=DELETE, which is the default, or WAL.</source>
+        <translation>기본값인 PRAGMA journal_mode=DELETE나 WAL을 사용하세요.</translation>
+    </message>
+    <message>
+        <source>BEGIN failed, and the program continued without a transaction.</source>
+        <translation>BEGIN이 실패했는데도 프로그램이 트랜잭션 없이 계속 진행했습니다.</translation>
+    </message>
+    <message>
+        <source>The transaction was committed after an error, with only some of its writes.</source>
+        <translation>오류가 난 뒤, 일부 쓰기만 담긴 트랜잭션이 커밋되었습니다.</translation>
+    </message>
+    <message>
+        <source>Execute BEGIN IMMEDIATE before the lookup, and commit only after the last INSERT.</source>
+        <translation>조회하기 전에 BEGIN IMMEDIATE를 실행하고, 마지막 INSERT 뒤에만 커밋하세요.</translation>
+    </message>
+    <message>
+        <source>Check and change the schema in one transaction.</source>
+        <translation>스키마 확인과 변경을 한 트랜잭션에서 하세요.</translation>
+    </message>
+    <message>
+        <source>The job was committed without its record, so the retry inserted another.</source>
+        <translation>완료 기록 없이 작업만 커밋되어, 재시도가 작업을 하나 더 넣었습니다.</translation>
+    </message>
+    <message>
+        <source>The record was committed without its job, and the retry did not create one.</source>
+        <translation>작업 없이 완료 기록만 커밋되었고, 재시도도 작업을 만들지 않았습니다.</translation>
+    </message>
+    <message>
+        <source>Insert the job and its record in one transaction: BEGIN before both, and COMMIT after both.</source>
+        <translation>작업과 완료 기록을 한 트랜잭션에 넣으세요. BEGIN은 두 INSERT 앞에, COMMIT은 두 INSERT 뒤에 둡니다.</translation>
+    </message>
+    <message>
+        <source>Line %1 sets the level on another connection. It is not stored in the file.</source>
+        <translation>%1번 줄은 다른 연결의 동기화 수준을 설정합니다. 이 설정은 파일에 저장되지 않습니다.</translation>
+    </message>
+    <message>
+        <source>Line %1 sets the level only after the commit.</source>
+        <translation>%1번 줄은 커밋이 끝난 뒤에야 동기화 수준을 설정합니다.</translation>
+    </message>
+    <message>
+        <source>With synchronous=%1 and journal_mode=%2, SQLite skips an fsync that the commit needs.</source>
+        <translation>synchronous=%1, journal_mode=%2 설정에서는 SQLite가 커밋에 필요한 fsync를 생략합니다.</translation>
+    </message>
+    <message>
+        <source>Call fsync on them before the reply, or store their data in the database.</source>
+        <translation>응답하기 전에 그 파일에 fsync를 호출하거나, 데이터를 데이터베이스에 저장하세요.</translation>
+    </message>
+    <message>
+        <source>Execute PRAGMA synchronous=%1 before BEGIN, on every connection that commits.</source>
+        <translation>커밋하는 연결마다 BEGIN 전에 PRAGMA synchronous=%1 문을 실행하세요.</translation>
+    </message>
+    <message>
+        <source>Reply only after COMMIT has succeeded.</source>
+        <translation>COMMIT이 성공한 뒤에만 응답하세요.</translation>
+    </message>
+    <message>
+        <source>Line %1 prints the reply while the transaction is still open.</source>
+        <translation>%1번 줄이 트랜잭션이 아직 열려 있을 때 응답을 출력합니다.</translation>
+    </message>
+    <message>
+        <source>The client already had its reply, so it never retries.</source>
+        <translation>클라이언트는 이미 응답을 받았으므로 재시도하지 않습니다.</translation>
+    </message>
+    <message>
+        <source>The key already had a record, and %1 names a job that was rolled back.</source>
+        <translation>그 키의 완료 기록이 이미 있었는데, 응답(%1)은 롤백된 작업을 가리킵니다.</translation>
+    </message>
+    <message>
+        <source>The key already had a record, and the program replied %1 without reading it.</source>
+        <translation>그 키의 완료 기록이 이미 있었는데, 프로그램이 그 기록을 읽지 않고 응답(%1)했습니다.</translation>
+    </message>
+    <message>
+        <source>After an IntegrityError, roll back, look up the record, and reply from its payload and result.</source>
+        <translation>IntegrityError가 나면 롤백하고 완료 기록을 조회한 뒤, 거기에 저장된 내용과 결과에 따라 응답하세요.</translation>
+    </message>
+    <message>
+        <source>Fix that error instead of catching it.</source>
+        <translation>이 오류는 예외 처리로 넘기지 말고 고치세요.</translation>
+    </message>
+    <message>
+        <source>It still replied %1.</source>
+        <translation>그런데도 최종 응답(%1)을 보냈습니다.</translation>
+    </message>
+    <message>
+        <source>After an error, roll back and exit without a final reply. The client will retry.</source>
+        <translation>오류가 나면 롤백하고 최종 응답 없이 종료하세요. 그러면 클라이언트가 재시도합니다.</translation>
+    </message>
+    <message>
+        <source>A quote in a value broke the SQL statement.</source>
+        <translation>값에 들어 있는 따옴표 때문에 SQL 문이 깨졌습니다.</translation>
+    </message>
+    <message>
+        <source>%1 is not a valid reply.</source>
+        <translation>올바른 응답 형식이 아닙니다: %1.</translation>
+    </message>
+    <message>
+        <source>A reply is NEW n, REPLAY n or PAYLOAD_CONFLICT.</source>
+        <translation>응답은 NEW n, REPLAY n, PAYLOAD_CONFLICT 중 하나여야 합니다.</translation>
+    </message>
+    <message>
+        <source>The query also filters by payload, so it misses the record when the payload differs.</source>
+        <translation>조회 조건에 payload도 들어 있어서, 요청 내용이 다르면 완료 기록을 찾지 못합니다.</translation>
+    </message>
+    <message>
+        <source>Look up only the scope and the request ID, and then compare the stored payload.</source>
+        <translation>scope와 요청 번호로만 조회한 다음, 저장된 내용을 비교하세요.</translation>
+    </message>
+    <message>
+        <source>Store a record with each job. Look it up before you insert a job, and reply REPLAY with its result if it exists.</source>
+        <translation>작업마다 완료 기록을 저장하세요. 작업을 넣기 전에 그 기록을 조회하고, 있으면 저장된 결과와 함께 REPLAY로 응답하세요.</translation>
+    </message>
+    <message>
+        <source>The retry inserts a job without looking up its key.</source>
+        <translation>재시도가 키를 조회하지 않고 작업을 넣습니다.</translation>
+    </message>
+    <message>
+        <source>The first attempt stored a record, but the retry’s query does not find it.</source>
+        <translation>첫 시도가 완료 기록을 저장했지만, 재시도의 조회가 그 기록을 찾지 못합니다.</translation>
+    </message>
+    <message>
+        <source>Pass the same scope and request ID, in the same order, to the SELECT and the INSERT.</source>
+        <translation>SELECT와 INSERT에 같은 scope와 요청 번호를 같은 순서로 넘기세요.</translation>
+    </message>
+    <message>
+        <source>The first attempt stored no record, so the retry finds none.</source>
+        <translation>첫 시도가 완료 기록을 저장하지 않아, 재시도가 기록을 찾지 못합니다.</translation>
+    </message>
+    <message>
+        <source>%1 and %2 have different keys, but were treated as one request.</source>
+        <translation>키가 서로 다른 두 요청을 같은 요청으로 처리했습니다: %1, %2.</translation>
+    </message>
+    <message>
+        <source>Store and compare both the scope and the request ID, separately and exactly.</source>
+        <translation>scope와 요청 번호를 둘 다 따로 저장하고, 각각 정확히 비교하세요.</translation>
+    </message>
+    <message>
+        <source>Store the payload itself, and compare that column with the new payload by == or !=.</source>
+        <translation>요청 내용을 그대로 저장하고, 그 열을 새 요청의 내용과 == 또는 !=로 비교하세요.</translation>
+    </message>
+    <message>
+        <source>Line %1 tests identity with “is”, not equality.</source>
+        <translation>%1번 줄의 ‘is’는 값이 같은지가 아니라 같은 객체인지를 검사합니다.</translation>
+    </message>
+    <message>
+        <source>The program ends with its transaction still open, so SQLite rolls back its writes.</source>
+        <translation>트랜잭션이 열린 채 프로그램이 끝나서, SQLite가 그 변경을 롤백합니다.</translation>
+    </message>
+    <message>
+        <source>Execute COMMIT after the last write.</source>
+        <translation>마지막 쓰기 뒤에 COMMIT을 실행하세요.</translation>
+    </message>
+    <message>
+        <source>Create one key with uuid.uuid4() for each order, before the retry loop, and pass it in every call.</source>
+        <translation>주문마다 재시도 루프 앞에서 uuid.uuid4()로 키를 하나 만들고, 모든 호출에 그 키를 넘기세요.</translation>
+    </message>
+    <message>
+        <source>Pass a key that is stored with the email, such as the ID of its outbox row. Queue each email once, and send it only from the relay.</source>
+        <translation>아웃박스 행의 ID처럼 메일과 함께 저장된 값을 키로 넘기세요. 메일은 아웃박스에 한 번만 넣고, 릴레이에서만 보내세요.</translation>
+    </message>
+    <message>
+        <source>Derive the key from the scope and the request ID alone, as in key=repr((scope, rid)).</source>
+        <translation>key=repr((scope, rid))처럼 scope와 요청 번호만으로 키를 만드세요.</translation>
+    </message>
+    <message>
+        <source>Reply NEW or REPLAY only once the charge has succeeded. Let a Timeout end the request without a reply.</source>
+        <translation>결제가 성공한 뒤에만 NEW나 REPLAY로 응답하세요. Timeout이 나면 응답 없이 요청을 끝내세요.</translation>
+    </message>
+    <message>
+        <source>Insert an outbox row in the job’s transaction, and let the relay send every unsent row.</source>
+        <translation>작업과 같은 트랜잭션에서 아웃박스 행을 넣고, 아직 보내지 않은 행은 릴레이가 모두 보내게 하세요.</translation>
+    </message>
+    <message>
+        <source>Mark or delete exactly that email’s row once mail() has returned or was rejected, and not before. Select only unmarked rows.</source>
+        <translation>mail()이 반환되었거나 거절된 뒤에만, 그 메일의 행만 완료로 표시하거나 삭제하세요. 조회할 때는 표시되지 않은 행만 고르세요.</translation>
+    </message>
+    <message>
+        <source>In each call of send(), set a deadline five minutes ahead, and retry until time.monotonic() passes it.</source>
+        <translation>send()를 호출할 때마다 기한을 5분 뒤로 정하고, time.monotonic()이 그 기한을 넘을 때까지 재시도하세요.</translation>
+    </message>
+    <message>
+        <source>Make the call in every attempt, even a replay, until you have recorded its success.</source>
+        <translation>성공했다고 기록하기 전까지는 REPLAY로 응답할 때를 포함해 모든 시도에서 호출하세요.</translation>
+    </message>
+    <message>
+        <source>No request has the scope %1 and the payload %2.</source>
+        <translation>scope가 %1이고 내용이 %2인 요청은 없습니다.</translation>
+    </message>
+    <message>
+        <source>Pass both unchanged, in that order.</source>
+        <translation>두 값을 바꾸지 말고 이 순서대로 넘기세요.</translation>
+    </message>
+    <message>
+        <source>After timeouts alone, the client cannot know whether the job exists. Return UNKNOWN.</source>
+        <translation>타임아웃만 겪은 클라이언트는 작업이 생겼는지 알 수 없습니다. UNKNOWN을 반환하세요.</translation>
+    </message>
+    <message>
+        <source>After the first minute of the outage, it still makes %1 calls in a minute; the limit is %2.</source>
+        <translation>장애가 시작되고 1분이 지난 뒤에도 1분에 %1번 호출합니다. 한도는 %2번입니다.</translation>
+    </message>
+    <message>
+        <source>The waits do not grow enough: the first is %1, and the longest %2.</source>
+        <translation>대기 시간이 충분히 늘지 않습니다. 첫 대기는 %1, 가장 긴 대기는 %2입니다.</translation>
+    </message>
+    <message>
+        <source>Sleep before every retry, and double the wait each time, up to a limit.</source>
+        <translation>재시도하기 전에 항상 기다리고, 대기 시간을 상한까지 매번 두 배로 늘리세요.</translation>
+    </message>
+    <message>
+        <source>Catch both services.Timeout and services.Rejected.</source>
+        <translation>services.Timeout과 services.Rejected를 모두 예외 처리하세요.</translation>
+    </message>
+    <message>
+        <source>The same order works in a new process, but this one is %1 hours old.</source>
+        <translation>같은 주문이 새 프로세스에서는 성공하지만, 이 프로세스는 시작한 지 %1시간이 지났습니다.</translation>
+    </message>
+    <message>
+        <source>Each call of send() needs its own deadline and waits.</source>
+        <translation>기한과 대기 시간은 send()를 호출할 때마다 새로 정해야 합니다.</translation>
+    </message>
+    <message>
+        <source>%1() raised KeyConflict, because an earlier attempt with this request ID had another payload.</source>
+        <translation>같은 요청 번호의 이전 시도가 다른 내용을 보냈기 때문에 %1()에서 KeyConflict가 발생했습니다.</translation>
+    </message>
+    <message>
+        <source>Catch services.KeyConflict, and reply PAYLOAD_CONFLICT.</source>
+        <translation>services.KeyConflict를 예외 처리해 PAYLOAD_CONFLICT로 응답하세요.</translation>
+    </message>
+    <message>
+        <source>%1() raised KeyConflict. A rollback frees a row’s ID for the next request.</source>
+        <translation>%1()에서 KeyConflict가 발생했습니다. 롤백된 행의 ID는 다음 요청이 다시 씁니다.</translation>
+    </message>
+    <message>
+        <source>%1() raised KeyConflict, because another request had used the same key.</source>
+        <translation>다른 요청이 같은 키를 이미 썼기 때문에 %1()에서 KeyConflict가 발생했습니다.</translation>
     </message>
 </context>
 <context>
@@ -11494,18 +11386,6 @@
         <translation>성공으로 응답한 요청마다 결제가 정확히 한 건입니다.</translation>
     </message>
     <message>
-        <source>The starter charges inside its transaction. A crash before COMMIT rolls back the job but not the charge, so the retry charges again. Change `submit()` so that this cannot happen.</source>
-        <translation>시작 코드는 트랜잭션 안에서 결제합니다. COMMIT 전에 비정상 종료되면 작업은 롤백되지만 결제는 남으므로, 재시도하면 또 결제됩니다. 이런 일이 없도록 `submit()`을 고치세요.</translation>
-    </message>
-    <message>
-        <source>After a rollback, your database remembers nothing. Only the payment service can recognise the retry.</source>
-        <translation>롤백 뒤에는 데이터베이스에 아무것도 남지 않습니다. 재시도를 알아볼 수 있는 쪽은 결제 서비스뿐입니다.</translation>
-    </message>
-    <message>
-        <source>Derive the key from `scope` and `rid` alone. A random key or the job’s ID can differ in the retry. Let a `Timeout` end the request without a reply, and turn a `KeyConflict` into `PAYLOAD_CONFLICT`.</source>
-        <translation>키는 `scope`와 `rid`만으로 만드세요. 무작위 키나 작업 번호는 재시도에서 달라질 수 있습니다. `Timeout`이 나면 응답 없이 끝내고, `KeyConflict`는 `PAYLOAD_CONFLICT`로 바꾸세요.</translation>
-    </message>
-    <message>
         <source>The usual replies hold. If a failed attempt has already charged, the same `scope` and `rid` with another payload get `PAYLOAD_CONFLICT`.</source>
         <translation>응답 규칙은 그대로입니다. 실패한 시도가 이미 결제했다면, 같은 `scope`와 `rid`에 다른 payload가 올 때 `PAYLOAD_CONFLICT`로 응답합니다.</translation>
     </message>
@@ -11674,16 +11554,72 @@
         <translation>`services.Rejected`: 다시 호출해도 성공할 수 없음(scope가 `&quot;nobody&quot;`일 때)</translation>
     </message>
     <message>
-        <source>Remove the call, and put this before `BEGIN IMMEDIATE`, where it holds no lock. A replay then repeats the call, which is safe because this service never forgets a key:</source>
-        <translation>기존 호출을 지우고, 잠금을 잡기 전인 `BEGIN IMMEDIATE` 앞에 다음 코드를 넣으세요. 이미 처리한 요청의 재시도에서도 호출하게 되지만, 이 서비스는 키를 잊지 않으므로 안전합니다.</translation>
-    </message>
-    <message>
         <source>This handler deduplicates retries and survives crashes, but it has a race condition. On the tab “Try it”, press “Send and step” twice, then step the two processes so that both insert a job.</source>
         <translation>이 핸들러는 재시도의 중복을 제거하고 비정상 종료도 견디지만, 경쟁 조건이 있습니다. ‘직접 실행’ 탭에서 ‘보내고 단계 실행’을 두 번 누른 뒤, 두 프로세스가 모두 작업을 넣도록 진행해 보세요.</translation>
     </message>
     <message>
-        <source>`PRAGMA synchronous` controls fsync, and must be set before the transaction begins. With the default, `FULL`, the deleted journal can reappear and roll back the last commit. On Linux, `EXTRA` syncs the directory after the deletion, which prevents that. With `PRAGMA journal_mode=WAL`, `FULL` is enough.</source>
-        <translation>fsync는 `PRAGMA synchronous`로 제어하며, 트랜잭션을 시작하기 전에 설정해야 합니다. 기본값인 `FULL`에서는 삭제된 저널이 다시 나타나 마지막 커밋이 롤백될 수 있습니다. Linux에서 `EXTRA`는 삭제한 뒤에도 디렉터리를 fsync하여 이를 막습니다. `PRAGMA journal_mode=WAL`에서는 `FULL`로 충분합니다.</translation>
+        <source>A retry gets the first result.</source>
+        <translation>재시도에는 첫 결과를 돌려줍니다.</translation>
+    </message>
+    <message>
+        <source>Same key, other payload: not a retry.</source>
+        <translation>키가 같아도 내용이 다르면 재시도가 아닙니다.</translation>
+    </message>
+    <message>
+        <source>Commit the job and its record together.</source>
+        <translation>작업과 완료 기록을 함께 커밋합니다.</translation>
+    </message>
+    <message>
+        <source>Take the write lock before the lookup.</source>
+        <translation>조회하기 전에 쓰기 잠금을 잡습니다.</translation>
+    </message>
+    <message>
+        <source>Even the last commit survives a power cut.</source>
+        <translation>전원이 끊겨도 마지막 커밋까지 남습니다.</translation>
+    </message>
+    <message>
+        <source>Commits together with the job.</source>
+        <translation>작업과 함께 커밋됩니다.</translation>
+    </message>
+    <message>
+        <source>Every attempt sends the same key.</source>
+        <translation>모든 시도에 같은 키를 씁니다.</translation>
+    </message>
+    <message>
+        <source>Mark it only after the call.</source>
+        <translation>호출이 끝난 뒤에만 완료로 표시합니다.</translation>
+    </message>
+    <message>
+        <source>Resume an unfinished payment.</source>
+        <translation>끝나지 않은 결제를 이어서 합니다.</translation>
+    </message>
+    <message>
+        <source>Stop before the server forgets the key.</source>
+        <translation>서버에서 키가 만료되기 전에 멈춥니다.</translation>
+    </message>
+    <message>
+        <source>Exponential backoff with jitter.</source>
+        <translation>지수 백오프에 지터를 적용합니다.</translation>
+    </message>
+    <message>
+        <source>The starter charges inside its transaction, so a crash before COMMIT makes the retry charge again. Follow the design “payment with recovery points”: commit the job and its record, charge with a key, mark the job as paid, and reply. You may add a table. Retries must end before the service forgets the key; this one never does.</source>
+        <translation>시작 코드는 트랜잭션 안에서 결제하므로, COMMIT 전에 비정상 종료되면 재시도가 또 결제합니다. ‘복구 지점이 있는 결제’ 설계를 따라 작업과 완료 기록을 커밋하고, 키를 붙여 결제하고, 결제 완료로 표시한 뒤 응답하세요. 테이블을 추가해도 됩니다. 재시도는 서비스가 키를 잊기 전에 끝나야 하는데, 이 과제의 서비스는 키를 잊지 않습니다.</translation>
+    </message>
+    <message>
+        <source>A record no longer proves that the charge was made. A retry that finds an unpaid job must charge before it replies, and the service must recognise a repeated call.</source>
+        <translation>이제는 완료 기록이 있어도 결제되었다고 단정할 수 없습니다. 결제되지 않은 작업을 찾은 재시도는 응답하기 전에 결제해야 하고, 서비스는 반복된 호출을 알아볼 수 있어야 합니다.</translation>
+    </message>
+    <message>
+        <source>Derive the key from `scope` and `rid` alone. List the paid jobs in a table of your own. Let a `Timeout` end the request without a reply.</source>
+        <translation>키는 `scope`와 `rid`만으로 만드세요. 결제를 마친 작업은 테이블을 따로 만들어 기록합니다. `Timeout`이 나면 응답 없이 요청을 끝내세요.</translation>
+    </message>
+    <message>
+        <source>Remove the call, and add this function. Call it just before you return `NEW`, and with `old[1]` as the job just before you return `REPLAY`:</source>
+        <translation>기존 호출을 지우고 아래 함수를 추가하세요. `NEW`를 반환하기 직전에 호출하고, `REPLAY`를 반환하기 직전에도 `job` 자리에 `old[1]`을 넘겨 호출합니다.</translation>
+    </message>
+    <message>
+        <source>`PRAGMA synchronous` controls fsync, and must be set before the transaction begins. With the default, `FULL`, the deleted journal can reappear and roll back the last commit. On Linux, `EXTRA` syncs the directory after the deletion, which prevents that. In WAL mode, `FULL` is enough, but `PRAGMA journal_mode=WAL` may fail without waiting for a lock, and must then be retried.</source>
+        <translation>fsync는 `PRAGMA synchronous`로 제어하며, 트랜잭션을 시작하기 전에 설정해야 합니다. 기본값인 `FULL`에서는 삭제된 저널이 다시 나타나 마지막 커밋이 롤백될 수 있습니다. Linux에서 `EXTRA`는 삭제한 뒤에도 디렉터리를 fsync하여 이를 막습니다. WAL 모드에서는 `FULL`로 충분합니다. 다만 `PRAGMA journal_mode=WAL`은 잠금을 기다리지 않고 실패할 수 있으므로, 그때는 재시도해야 합니다.</translation>
     </message>
 </context>
 <context>
@@ -13266,10 +13202,6 @@
         <translation>%1번 줄: %2.</translation>
     </message>
     <message>
-        <source>A reply is NEW n, REPLAY n or PAYLOAD_CONFLICT.</source>
-        <translation>응답은 NEW n, REPLAY n, PAYLOAD_CONFLICT 중 하나여야 합니다.</translation>
-    </message>
-    <message>
         <source>The client already has its reply.</source>
         <translation>클라이언트는 이미 응답을 받았습니다.</translation>
     </message>
@@ -13294,40 +13226,8 @@
         <translation>추가된 작업은 없습니다. 새 요청을 보내려면 rid를 바꾸거나 ‘테이블 비우기’를 누르세요.</translation>
     </message>
     <message>
-        <source>The two processes created a duplicate job.</source>
-        <translation>두 프로세스가 중복 작업을 만들었습니다.</translation>
-    </message>
-    <message>
-        <source>The retry created a duplicate job.</source>
-        <translation>재시도가 중복 작업을 만들었습니다.</translation>
-    </message>
-    <message>
-        <source>The request created a job that should not exist.</source>
-        <translation>이 요청이 있어서는 안 될 작업을 만들었습니다.</translation>
-    </message>
-    <message>
-        <source>%1 is the wrong reply.</source>
-        <translation>잘못된 응답입니다: %1</translation>
-    </message>
-    <message>
-        <source>The jobs table cannot be read.</source>
-        <translation>jobs 테이블을 읽을 수 없습니다.</translation>
-    </message>
-    <message>
-        <source>Job %1 has the wrong payload.</source>
-        <translation>%1번 작업의 payload가 요청과 다릅니다.</translation>
-    </message>
-    <message>
-        <source>Job %1 was acknowledged, but does not exist.</source>
-        <translation>성공 응답을 보냈지만 %1번 작업이 없습니다.</translation>
-    </message>
-    <message>
         <source>Rows from an earlier version of the code may be the cause. Press Empty tables, and try again.</source>
         <translation>이전 버전의 코드가 남긴 행 때문일 수 있습니다. ‘테이블 비우기’를 누르고 다시 해 보세요.</translation>
-    </message>
-    <message>
-        <source>Expected: %1.</source>
-        <translation>기대한 결과: %1.</translation>
     </message>
     <message>
         <source>The handler could not run.</source>
@@ -13358,20 +13258,12 @@
         <translation>%1번 프로세스가 %2번 줄 직전에 멈춰 있습니다.</translation>
     </message>
     <message>
-        <source>One key must have only one job. Drag the slider to see the order of the statements.</source>
-        <translation>키 하나에는 작업이 하나만 있어야 합니다. 슬라이더를 움직여 실행 순서를 확인하세요.</translation>
-    </message>
-    <message>
         <source>An edit removes the kill point and kills paused processes. The tables keep their rows until you press Empty tables.</source>
         <translation>코드를 고치면 종료 지점이 해제되고 일시 정지된 프로세스는 강제 종료됩니다. 테이블의 행은 ‘테이블 비우기’를 누를 때까지 남습니다.</translation>
     </message>
     <message>
         <source>A client that gets no reply retries. Press Send to do so.</source>
         <translation>응답을 받지 못한 클라이언트는 재시도합니다. ‘보내기’를 눌러 보세요.</translation>
-    </message>
-    <message>
-        <source>A reused ID was accepted: two payloads have a job.</source>
-        <translation>재사용된 번호를 수락해 서로 다른 두 내용의 작업이 생겼습니다.</translation>
     </message>
     <message>
         <source>No rollback undoes what the service has done: %1.</source>
@@ -13751,6 +13643,14 @@
     <message>
         <source>When the system clock is set back, the client retries after the server has forgotten its key, which can duplicate the job. Measure the deadline with time.monotonic().</source>
         <translation>시스템 시계가 과거로 되돌아가면 서버가 키를 잊은 뒤에도 클라이언트가 재시도하므로 작업이 중복될 수 있습니다. 기한은 time.monotonic()으로 재세요.</translation>
+    </message>
+    <message>
+        <source>lock error while switching to WAL</source>
+        <translation>WAL 전환 중 잠금 오류</translation>
+    </message>
+    <message>
+        <source>When two requests both switch a new file to WAL, one can get “database is locked”, whatever its timeout. Retry that PRAGMA after the error, or switch once when the database is created.</source>
+        <translation>두 요청이 새 파일을 동시에 WAL 모드로 바꾸면, 한쪽은 타임아웃과 상관없이 “database is locked” 오류를 받을 수 있습니다. 이 오류가 나면 그 PRAGMA를 재시도하거나, 데이터베이스를 만들 때 한 번만 바꾸세요.</translation>
     </message>
 </context>
 <context>
@@ -14905,8 +14805,8 @@
         <translation>이 수업으로 합쳐진 이전 수업을 모두 마쳤습니다</translation>
     </message>
     <message>
-        <source>Lecture exercise %1: %2</source>
-        <translation>강의 연습 문제 %1: %2</translation>
+        <source>More code reviews</source>
+        <translation>코드 리뷰 더 풀기</translation>
     </message>
 </context>
 <context>
@@ -15467,6 +15367,25 @@
     <message>
         <source>%1 is an input of this export and was not overwritten. Choose another name.</source>
         <translation>%1: 이 내보내기의 입력 파일이므로 덮어쓰지 않았습니다. 다른 이름을 지정하세요.</translation>
+    </message>
+</context>
+<context>
+    <name>retrylab::FaultAnswer</name>
+    <message>
+        <source>✗ Wrong line</source>
+        <translation>✗ 줄이 틀림</translation>
+    </message>
+    <message>
+        <source>✗ Wrong</source>
+        <translation>✗ 오답</translation>
+    </message>
+    <message>
+        <source>✓ Correct</source>
+        <translation>✓ 정답</translation>
+    </message>
+    <message>
+        <source>Play</source>
+        <translation>재생</translation>
     </message>
 </context>
 <context>
@@ -17263,10 +17182,6 @@ any level</source>
         <translation>HTTP와 PostgreSQL 안내서 열기</translation>
     </message>
     <message>
-        <source>The assignments build the designs “%1”, “%2” and “%3”. The table tests the lab’s versions of them, not your code, under the assumptions below it. They fail once the record has expired, which is why a client must stop in time.</source>
-        <translation>과제에서 만드는 설계는 ‘%1’, ‘%2’, ‘%3’입니다. 표는 여러분의 코드가 아니라 실험실의 설계를 표 아래의 가정에서 테스트한 결과입니다. 이 설계들도 완료 기록이 만료되면 실패하므로 클라이언트는 제때 멈춰야 합니다.</translation>
-    </message>
-    <message>
         <source>△ You have passed this stage with warnings. Your hand-in includes the code and the warnings.</source>
         <translation>△ 이 단계를 통과했지만 경고가 있습니다. 코드와 경고는 제출용 문서에 들어갑니다.</translation>
     </message>
@@ -17281,6 +17196,21 @@ any level</source>
     <message>
         <source>Passed with warnings</source>
         <translation>통과했지만 경고 있음</translation>
+    </message>
+    <message>
+        <source>The course recommends the designs “%1”, “%2” and “%3”. The first two fail once the record has expired, which is why a client must stop in time; the third is on the *Designs* page. The table tests the lab’s designs, not your code.</source>
+        <translation>이 과정에서 권장하는 설계는 ‘%1’, ‘%2’, ‘%3’입니다. 앞의 두 설계는 완료 기록이 만료되면 실패하므로 클라이언트는 제때 멈춰야 합니다. 세 번째 설계는 ‘설계’ 화면에 있습니다. 표는 여러분의 코드가 아니라 실험실의 설계를 테스트한 결과입니다.</translation>
+    </message>
+</context>
+<context>
+    <name>retrylab::MissedList</name>
+    <message>
+        <source>%1 (%2 of %3 wrong)</source>
+        <translation>%1 (%3개 중 %2개 오답)</translation>
+    </message>
+    <message>
+        <source>Try again what you missed. Your first answers still count.</source>
+        <translation>틀린 문제를 다시 풀어 보세요. 점수에는 첫 답이 그대로 남습니다.</translation>
     </message>
 </context>
 <context>
@@ -18281,6 +18211,45 @@ any level</source>
     <message>
         <source>Keep the review below</source>
         <translation>아래 검토 내용 유지</translation>
+    </message>
+</context>
+<context>
+    <name>retrylab::ReviewPage</name>
+    <message>
+        <source>Running the faults…</source>
+        <translation>장애를 일으켜 보는 중…</translation>
+    </message>
+    <message>
+        <source>%1 of 5 correct. Click a line to play a kill before it.</source>
+        <translation>5개 중 %1개 정답입니다. 줄을 클릭하면 그 직전에 강제 종료한 실행을 보여 줍니다.</translation>
+    </message>
+    <message>
+        <source>Where does a kill do harm? Click the first line that would not run.</source>
+        <translation>어디에서 강제 종료되면 문제가 생길까요? 실행되지 못하는 첫 줄을 클릭하세요.</translation>
+    </message>
+    <message>
+        <source>Your answer: %1</source>
+        <translation>내 답: %1</translation>
+    </message>
+    <message>
+        <source>Close the run</source>
+        <translation>실행 닫기</translation>
+    </message>
+    <message>
+        <source>Another one</source>
+        <translation>하나 더</translation>
+    </message>
+    <message>
+        <source>Skip</source>
+        <translation>건너뛰기</translation>
+    </message>
+    <message>
+        <source>Next</source>
+        <translation>다음</translation>
+    </message>
+    <message>
+        <source>Check my answers</source>
+        <translation>채점하기</translation>
     </message>
 </context>
 <context>
@@ -19455,6 +19424,21 @@ any level</source>
     </message>
 </context>
 <context>
+    <name>retrylab::SolutionDialog</name>
+    <message>
+        <source>Model solution</source>
+        <translation>모범 답안</translation>
+    </message>
+    <message>
+        <source>Your code</source>
+        <translation>내 코드</translation>
+    </message>
+    <message>
+        <source>Model solution, up to this stage only</source>
+        <translation>이 단계까지의 모범 답안</translation>
+    </message>
+</context>
+<context>
     <name>retrylab::SourcePane</name>
     <message>
         <source>The file was changed here and in another editor at the same time. The text below was saved, and the other was kept as a version.</source>
@@ -19694,10 +19678,6 @@ any level</source>
         <translation>읽을 수 있는 파일이 없습니다.</translation>
     </message>
     <message>
-        <source>a step of the failing run</source>
-        <translation>실패한 실행에 포함된 단계</translation>
-    </message>
-    <message>
         <source>Details of the selected student</source>
         <translation>선택한 학생의 상세 결과</translation>
     </message>
@@ -19720,6 +19700,10 @@ any level</source>
     <message>
         <source>Saved results have no trace. This runs only this program, and keeps your score and comment.</source>
         <translation>저장된 결과에는 트레이스가 없습니다. 이 프로그램만 다시 실행하며, 입력한 점수와 의견은 유지됩니다.</translation>
+    </message>
+    <message>
+        <source>cited in the report</source>
+        <translation>보고서가 지적한 줄</translation>
     </message>
 </context>
 <context>

@@ -8,7 +8,7 @@
 
 namespace retrylab {
 
-inline constexpr int kProgressFormat = 8;
+inline constexpr int kProgressFormat = 9;
 inline constexpr qint64 kMaxProgressBytes = 10'000'000;
 inline constexpr qsizetype kMaxProgressLessons = 2'000, kMaxAnswersPerLesson = 100;
 /// In UTF-16 code units. Longer answers are truncated when they are recorded.

@@ -21,7 +21,7 @@ inline constexpr auto enumNames<ProgramWarning> = NameFunctions<ProgramWarning>{
 
 namespace {
 
-constexpr int kHandInVersion = 7;
+constexpr int kHandInVersion = 8;
 constexpr int kMaxStoredIdLength = 600, kMaxStoredWarnings = 100, kMaxHandInLabelLength = 200;
 constexpr FieldRule kStoredTextRule = optionalField.within(0, kMaxAnswerLength);
 constexpr FieldRule kStoredHintsRule = requiredField.within(0, kMaxStoredHints);

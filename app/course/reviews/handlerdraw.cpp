@@ -10,13 +10,13 @@ namespace {
 
 // These are listed, because a new built-in design must not change what a seed draws. Those that set a value are left out, since a
 // repeat is no harm there. Safe designs are drawn twice as often, because most variations break them.
-constexpr auto kSafeDesigns =
-    std::to_array<QStringView>({u"one-commit", u"deferred-begin", u"claim-first", u"job-with-key", u"lookup-outside",
-                                u"in-progress-lease", u"queue-inbox", u"outbox", u"payment-with-key", u"payment-phases"});
-constexpr auto kUnsafeDesigns = std::to_array<QStringView>(
-    {u"effect-only", u"effect-first", u"record-first", u"memory-only", u"in-progress-key", u"queue-done-first",
-     u"cache-before-commit", u"cache-after-commit", u"mail-before-commit", u"mail-after-commit", u"outbox-mark-first",
-     u"payment-no-key", u"payment-after-commit"});
+constexpr auto kSafeDesigns = std::to_array<QStringView>({u"one-commit", u"deferred-begin", u"claim-first", u"job-with-key",
+                                                          u"lookup-outside", u"in-progress-lease", u"queue-inbox", u"outbox",
+                                                          u"payment-with-key", u"payment-phases"});
+constexpr auto kUnsafeDesigns = std::to_array<QStringView>({u"effect-only", u"effect-first", u"record-first", u"memory-only",
+                                                            u"in-progress-key", u"queue-done-first", u"cache-before-commit",
+                                                            u"cache-after-commit", u"mail-before-commit", u"mail-after-commit",
+                                                            u"outbox-mark-first", u"payment-no-key", u"payment-after-commit"});
 
 /// DELETE with EXTRA is left out, because it is durable on Linux but not on Windows.
 constexpr auto kDrawnLevels = std::to_array<std::pair<Journal, Synchronous>>({{Journal::Wal, Synchronous::Full},

@@ -154,7 +154,8 @@ QString reviewAssumptions(const Lesson &review)
                                                  : LessonText::tr("The email service does not deduplicate."));
     }
     if (handler.design.charges())
-        sentences << LessonText::tr("`charge` deduplicates by its second argument, if there is one, and keeps those keys for ever.");
+        sentences << LessonText::tr(
+            "`charge` deduplicates by its second argument, if there is one, and keeps those keys for ever.");
     if (handler.design.usesCache())
         sentences << LessonText::tr("The workers share the cache, which runs on another machine.");
     return sentences.join(u' ');

@@ -3,8 +3,8 @@
 #include "course/lessons/lesson.h"
 #include "export/codegen/servercode.h"
 
-// A code review shows an unnamed handler, and asks which of the five faults it survives. It is a lesson with one run, which has the
-// handler, and one question for each FaultClass, so that its answers are stored, handed in and collected like any others.
+// A code review shows an unnamed handler, and asks which of the five faults it survives. It is a lesson with one run, which has
+// the handler, and one question for each FaultClass, so that its answers are stored, handed in and collected like any others.
 namespace retrylab {
 
 /// The answers to a review's question. For a kill that does harm, the answer is the ID of a kill point instead of kReviewFails,

@@ -85,16 +85,17 @@ private Q_SLOTS:
         const qsizetype practice = report.indexOf("## Optional practice");
         QVERIFY(report.first(practice).contains("### Code review 1\n") && report.sliced(practice).contains("### Code review 40"));
         QVERIFY(report.contains(textOfCode(reviewedCode(reviewLessons()[39]))));
-        QVERIFY2(report.contains(QRegularExpression(R"(any step\? *\| survives *\| fails if killed before INSERT requests *\| ✗)")),
-                 qPrintable(report.sliced(report.indexOf("any step?"))));
+        QVERIFY2(
+            report.contains(QRegularExpression(R"(any step\? *\| survives *\| fails if killed before INSERT requests *\| ✗)")),
+            qPrintable(report.sliced(report.indexOf("any step?"))));
 
         const HandIn read = *readHandIn(report.toUtf8(), "fen.md");
         QCOMPARE(coreScore(m_lessons, read), (Score{.predictions = 5, .rightPredictions = 4}));
         QCOMPARE(totalScore(m_lessons, read.progress), (Score{.predictions = 10, .rightPredictions = 9}));
         const Sheet questions = questionsSheet({.learners = {{"Fen", "fen.md", read}}, .notes = {}}, m_lessons);
         QCOMPARE(questions.rows.size(), 10);
-        QCOMPARE(questions.rows[0], (QVariantList{"review-1", "Code review 1", "kill", "Does it survive a kill at any step?", 1, 0,
-                                                  "fails if killed before INSERT requests", "survives", 1}));
+        QCOMPARE(questions.rows[0], (QVariantList{"review-1", "Code review 1", "kill", "Does it survive a kill at any step?", 1,
+                                                  0, "fails if killed before INSERT requests", "survives", 1}));
     }
 };
 

@@ -544,7 +544,8 @@ FigureContent LessonsView::figureContent() const
     picture.commit = m_stage->shownCommit();
     if (m_stage->isVisibleTo(this) && picture.commit.analysis)
         return picture;
-    for (const QWidget *area : std::initializer_list<const QWidget *>{m_stage, m_puzzle, m_review ? m_review->player() : nullptr}) {
+    for (const QWidget *area :
+         std::initializer_list<const QWidget *>{m_stage, m_puzzle, m_review ? m_review->player() : nullptr}) {
         if (area && area->isVisibleTo(this))
             return figureContentOf(*area->findChild<TimelineView *>());
     }
@@ -588,7 +589,8 @@ void LessonsView::takeFindings(const Findings &findings, const std::optional<Err
             if (found)
                 m_store.addActivity(id, question.id, {.attempts = 1});
             if (found && isRight(question, answer, *found))
-                m_store.keepBest(*m_page->lesson(), question, {answer, *found, true, box->hintsSeen(), QDateTime::currentDateTimeUtc()});
+                m_store.keepBest(*m_page->lesson(), question,
+                                 {answer, *found, true, box->hintsSeen(), QDateTime::currentDateTimeUtc()});
             continue;
         }
         if (question.isGraded() ? found.has_value() : !answer.isEmpty()) {

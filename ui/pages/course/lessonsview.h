@@ -112,8 +112,8 @@ private:
 
     QString m_workerProgram;
     ProgressStore m_store;
-    QString m_lastLesson; ///< Where to resume.
-    QString m_lastFolder; ///< The folder of custom lessons that was open at the time.
+    QString m_lastLesson;   ///< Where to resume.
+    QString m_lastFolder;   ///< The folder of custom lessons that was open at the time.
     bool m_isRetry = false; ///< The current item was opened from the summary, to which Next returns.
     bool m_hasResumed = false;
     Shelf m_own, m_builtIn;

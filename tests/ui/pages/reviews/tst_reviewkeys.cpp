@@ -62,7 +62,8 @@ class TestReviewKeys : public QObject, WindowTest
             const ReviewKey key = keyOf(review);
             for (const FaultClass fault : kFaultClasses)
                 counts[qsizetype(fault)] += key.mark(fault, "survives").right ? 100 : 0;
-            counts.last() += std::ranges::none_of(key.guarantees.cells, [](const auto &cell) { return !!cell.failure; }) ? 100 : 0;
+            counts.last() += std::ranges::none_of(key.guarantees.cells, [](const auto &cell) { return !!cell.failure; }) ? 100
+                                                                                                                         : 0;
         }
         for (qsizetype &count : counts)
             count /= reviews.size();
@@ -98,7 +99,8 @@ private Q_SLOTS:
         for (qsizetype i = 0; i < reviews.size(); ++i) {
             const ReviewKey key = keyOf(reviews[i]);
             if (markedIn(key) != expected[i].toObject())
-                differences << reviews[i].id + QJsonDocument(QJsonArray{markedIn(key), expected[i]}).toJson(QJsonDocument::Compact);
+                differences << reviews[i].id +
+                                   QJsonDocument(QJsonArray{markedIn(key), expected[i]}).toJson(QJsonDocument::Compact);
             for (const FaultClass fault : kFaultClasses) { // Each fault has a run that shows its result.
                 const Recording run = key.runFor(fault, "survives");
                 const Guarantee &cell = key.guarantees.under(fault);
