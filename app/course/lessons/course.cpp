@@ -1,7 +1,7 @@
 #include "course/lessons/course.h"
 
 #include "course/lessons/lessonreader.h"
-#include "course/reviews/reviews.h"
+#include "course/lessons/reviews.h"
 #include "support/i18n/contexts.h"
 #include "support/i18n/language.h"
 

@@ -2,7 +2,7 @@
 
 #include "course/lessons/repairrules.h"
 #include "course/lessons/tasks.h"
-#include "course/reviews/reviews.h"
+#include "course/lessons/reviews.h"
 #include "support/i18n/contexts.h"
 
 #include <algorithm>

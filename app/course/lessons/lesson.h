@@ -106,7 +106,7 @@ struct Question
         Explain,   ///< Free text, to be compared with the model answer of the prose. Not graded.
         Break,     ///< Do something to a run so that the condition holds at its end: a number, or more than that.
         Mend,      ///< Repair a run's server by a few moves of its steps.
-        Review,    ///< Whether a handler survives the class of faults that has the question's ID; see course/reviews.
+        Review,    ///< Whether a handler survives the class of faults that has the question's ID; see reviews.h.
     };
     QString id;
     Kind kind = Kind::Predict;

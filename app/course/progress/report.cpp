@@ -6,7 +6,7 @@
 #include "course/progress/coursestatus.h"
 #include "course/progress/puzzleanswer.h"
 #include "course/progress/score.h"
-#include "course/reviews/reviews.h"
+#include "course/lessons/reviews.h"
 #include "export/sheet/sheet.h"
 #include "support/i18n/contexts.h"
 #include "support/i18n/language.h"

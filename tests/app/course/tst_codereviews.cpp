@@ -3,7 +3,7 @@
 #include "course/progress/coursestatus.h"
 #include "course/progress/report.h"
 #include "course/progress/score.h"
-#include "course/reviews/reviews.h"
+#include "course/lessons/reviews.h"
 #include "support/i18n/language.h"
 #include "support/labtest.h"
 

@@ -159,7 +159,7 @@ private Q_SLOTS:
         auto progress = Progress::fromJson(old, {});
         QVERIFY(progress && progress->handlers.isEmpty());
         QCOMPARE(progress->activity["41-one-kill-two-jobs"]["break"].attempts, 2);
-        QVERIFY(progress->toJson().contains("\"format\": 8") && handIn(*progress).toJson().contains("\"version\":7"));
+        QVERIFY(progress->toJson().contains("\"format\": 9") && handIn(*progress).toJson().contains("\"version\":8"));
         progress->handlers = withCode("pass", {"race"}).handlers;
         for (const char *stages : {"\"rice\"", "\"race\", \"race\"", "4"})
             QVERIFY2(!Progress::fromJson(progress->toJson().replace("\"race\"", stages), {}), stages);

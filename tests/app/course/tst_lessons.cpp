@@ -488,7 +488,7 @@ private Q_SLOTS:
             const auto read = Progress::fromJson(json, "p.json");
             return read ? QString() : read.error().text();
         };
-        QVERIFY(errorOf("{\"format\": 9}").contains("newer"));
+        QVERIFY(errorOf("{\"format\": 10}").contains("newer"));
         QVERIFY(errorOf("{\"format\": 1, \"lessons\": 3}").contains("p.json has a missing or invalid field"));
         QVERIFY(errorOf("{\"format\": 1, \"lessons\": [{\"lesson\": \"x\", \"answers\": [{\"question\": \"a\"}]}]}").contains("missing or invalid field"));
         QVERIFY(errorOf("").contains("empty"));

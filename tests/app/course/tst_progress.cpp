@@ -189,7 +189,7 @@ private Q_SLOTS:
         const auto old = HandIn::fromJson(file, path());
         QVERIFY(old && old->isAsWritten);
         QCOMPARE(totalScore({}, old->progress), (Score{2, 1, 0}));
-        QVERIFY(old->toJson().endsWith("\"version\":7}"));
+        QVERIFY(old->toJson().endsWith("\"version\":8}"));
         QCOMPARE(*HandIn::fromJson(old->toJson(), path()), *old);
         // The checksum covers the file as it was written, including its version.
         QVERIFY(!HandIn::fromJson(QByteArray(file).replace("\"version\":1", "\"version\":7"), path())->isAsWritten);

@@ -2,7 +2,7 @@
 
 #include "handlers/assignments/assignments.h"
 #include "pages/coding/codingpage.h"
-#include "pages/course/progressstore.h"
+#include "session/progressstore.h"
 
 #include <QLocale>
 #include <QVBoxLayout>

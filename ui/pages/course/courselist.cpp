@@ -151,15 +151,15 @@ void CourseList::addCourse(const QList<Lesson> &lessons)
     }
     addMilestone(Section::Summary, kCourseSummaryId);
     QTreeWidgetItem *practice = addGroup(Section::PracticeHeading);
+    QTreeWidgetItem *reviews = addGroup(Section::Reviews, 0, practice);
+    for (const QString &id : course.furtherReviews())
+        addItem(reviews, id);
     for (int unit = 0; unit < course.units.size(); ++unit) {
         QTreeWidgetItem *group = addGroup(Section::Practice, unit, practice);
         for (const QString &id : course.practiceOf(course.units[unit]))
             addItem(group, id);
         addLesson(group, course.units[unit].recap);
     }
-    QTreeWidgetItem *reviews = addGroup(Section::Reviews, 0, practice);
-    for (const QString &id : course.furtherReviews())
-        addItem(reviews, id);
 }
 
 void CourseList::fill(const QString &ownName, const LessonShelf &own, const LessonShelf &builtIn)

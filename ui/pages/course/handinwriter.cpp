@@ -1,7 +1,7 @@
 #include "pages/course/handinwriter.h"
 
 #include "pages/course/lessonsession.h"
-#include "pages/course/progressstore.h"
+#include "session/progressstore.h"
 #include "support/i18n/language.h"
 
 #include <QDir>

@@ -5,7 +5,7 @@
 #include "course/progress/coursestatus.h"
 #include "course/progress/progressmerge.h"
 #include "course/progress/score.h"
-#include "course/reviews/reviews.h"
+#include "course/lessons/reviews.h"
 #include "pages/course/codingpanel.h"
 #include "pages/course/courselist.h"
 #include "pages/course/lessonpage.h"

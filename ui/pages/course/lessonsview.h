@@ -2,7 +2,7 @@
 
 #include "pages/course/handinwriter.h"
 #include "pages/course/lessonsession.h"
-#include "pages/course/progressstore.h"
+#include "session/progressstore.h"
 #include "session/pageview.h"
 
 #include <QHash>

@@ -1,6 +1,6 @@
 #include "pages/reviews/faultanswer.h"
 
-#include "course/reviews/reviews.h"
+#include "course/lessons/reviews.h"
 #include "guarantees/guaranteetext.h"
 #include "support/i18n/contexts.h"
 #include "widgets/segmentedcontrol.h"

@@ -1,6 +1,6 @@
 #include "pages/reviews/reviewcode.h"
 
-#include "course/reviews/reviews.h"
+#include "course/lessons/reviews.h"
 #include "pages/coding/editor/pythonhighlighter.h"
 
 #include <QKeyEvent>

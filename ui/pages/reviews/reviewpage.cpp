@@ -2,7 +2,7 @@
 
 #include "course/lessons/course.h"
 #include "course/lessons/markdown.h"
-#include "course/reviews/reviews.h"
+#include "course/lessons/reviews.h"
 #include "guarantees/guaranteetext.h"
 #include "pages/reviews/faultanswer.h"
 #include "pages/reviews/reviewcode.h"

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "pages/course/progressstore.h"
+#include "session/progressstore.h"
 #include "pages/reviews/reviewsource.h"
 
 #include <QWidget>

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "course/reviews/reviewkey.h"
+#include "course/lessons/reviewkey.h"
 #include "session/guaranteesource.h"
 
 namespace retrylab {

@@ -1,6 +1,6 @@
 #include "window/recovery/quitprompt.h"
 
-#include "pages/course/progressstore.h"
+#include "session/progressstore.h"
 #include "pages/designs/designshelf.h"
 #include "session/backgroundtask.h"
 #include "support/base/errorhistory.h"

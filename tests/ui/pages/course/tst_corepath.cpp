@@ -229,10 +229,11 @@ private Q_SLOTS:
         progress.handlers["handler"] = SavedHandler{"pass", {"replay", "conflict", "crash", "race", "power_cut"}, at};
         for (const char *id : {"repair", "client", "outbox", "payment"})
             progress.handlers[id] = SavedHandler{"pass", {id}, at};
-        for (const CourseItem &item : builtInCourse().coreItems()) {
-            if (const auto lesson = readLesson(builtInLessons() + u'/' + item.id)) {
-                for (const Question &question : lesson->questions)
-                    progress.note(item.id, question.id, {"kill", "1", true, 0, at});
+        const QList<CourseItem> core = builtInCourse().coreItems();
+        for (const Lesson &lesson : courseLessons()) {
+            if (std::ranges::count(core, lesson.id, &CourseItem::id) > 0) {
+                for (const Question &question : lesson.questions)
+                    progress.note(lesson.id, question.id, {"kill", "1", true, 0, at});
             }
         }
         QVERIFY(progress.save(progressPath()));

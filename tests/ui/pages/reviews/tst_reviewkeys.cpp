@@ -1,4 +1,4 @@
-#include "course/reviews/reviews.h"
+#include "course/lessons/reviews.h"
 #include "guarantees/checkcases.h"
 #include "pages/reviews/reviewsource.h"
 #include "support/files/atomicwrite.h"

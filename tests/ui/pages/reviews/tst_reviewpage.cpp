@@ -1,5 +1,5 @@
 #include "course/lessons/course.h"
-#include "course/reviews/reviews.h"
+#include "course/lessons/reviews.h"
 #include "pages/course/courselist.h"
 #include "pages/course/lessonsview.h"
 #include "pages/reviews/faultanswer.h"

@@ -218,6 +218,10 @@ private Q_SLOTS:
         run.id = QStringLiteral("run");
         run.experiment = LabTest::experiment();
         LessonStage stage(WorkerPool::defaultProgram());
+        Lesson lesson;
+        lesson.runs = {run};
+        lesson.prose["en"] = {};
+        stage.setLesson(std::make_shared<const Lesson>(lesson));
         stage.resize(600, 700);
         stage.show();
         stage.setFindings({run}, {});

@@ -26,6 +26,8 @@ void ScenarioMenu::fill()
             if (scenario.coursePart() == number)
                 addScenario(*examples, scenario);
         }
+        if (examples->isEmpty())
+            delete examples;
     }
     if (!m_current)
         return;

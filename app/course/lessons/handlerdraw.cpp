@@ -1,4 +1,4 @@
-#include "course/reviews/handlerdraw.h"
+#include "course/lessons/handlerdraw.h"
 
 #include <algorithm>
 #include <array>

@@ -1,6 +1,6 @@
-#include "course/reviews/reviewkey.h"
+#include "course/lessons/reviewkey.h"
 
-#include "course/reviews/reviews.h"
+#include "course/lessons/reviews.h"
 #include "guarantees/checkcases.h"
 #include "model/history/timeline.h"
 

@@ -1,6 +1,6 @@
-#include "course/reviews/reviews.h"
+#include "course/lessons/reviews.h"
 
-#include "course/reviews/handlerdraw.h"
+#include "course/lessons/handlerdraw.h"
 #include "export/codegen/codetemplate.h"
 #include "guarantees/guarantee.h"
 #include "support/i18n/contexts.h"

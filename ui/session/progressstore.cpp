@@ -1,4 +1,4 @@
-#include "pages/course/progressstore.h"
+#include "session/progressstore.h"
 
 #include "course/lessons/tasks.h"
 #include "course/progress/progressmerge.h"
