@@ -6605,7 +6605,7 @@
     </message>
     <message>
         <source>The workers share the cache, which runs on another machine.</source>
-        <translation>캐시는 다른 컴퓨터에 있고, 모든 워커가 함께 씁니다.</translation>
+        <translation>캐시는 다른 컴퓨터에 있고, 모든 worker가 함께 씁니다.</translation>
     </message>
     <message>
         <source>survives</source>
@@ -8607,7 +8607,7 @@
     </message>
     <message>
         <source>The server already knew %1, so the second order got no job of its own.</source>
-        <translation>두 번째 주문의 작업은 만들어지지 않았습니다. 서버가 이미 처리한 요청과 키가 같았기 때문입니다: %1</translation>
+        <translation>두 번째 주문의 작업은 만들어지지 않았습니다. 서버가 이미 처리한 요청과 키가 같았기 때문입니다(%1).</translation>
     </message>
     <message>
         <source>The relay keeps retrying a rejected email.</source>
@@ -9183,7 +9183,7 @@
     </message>
     <message>
         <source>For the missing %1, no call to %2() was made.</source>
-        <translation>누락된 %1에 대한 %2() 호출은 없었습니다.</translation>
+        <translation>%2()를 호출하지 않아 %1 한 건이 빠졌습니다.</translation>
     </message>
     <message>
         <source>The last call with %1 timed out without arriving, and was never repeated.</source>
@@ -9499,7 +9499,7 @@
     </message>
     <message>
         <source>Pass a key that is stored with the email, such as the ID of its outbox row. Queue each email once, and send it only from the relay.</source>
-        <translation>아웃박스 행의 ID처럼 메일과 함께 저장된 값을 키로 넘기세요. 메일은 아웃박스에 한 번만 넣고, 릴레이에서만 보내세요.</translation>
+        <translation>아웃박스 행의 ID처럼 메일과 함께 저장된 값을 키로 넘기세요. 메일은 아웃박스에 한 번만 넣고, 전달 프로세스에서만 보내세요.</translation>
     </message>
     <message>
         <source>Derive the key from the scope and the request ID alone, as in key=repr((scope, rid)).</source>
@@ -9511,7 +9511,7 @@
     </message>
     <message>
         <source>Insert an outbox row in the job’s transaction, and let the relay send every unsent row.</source>
-        <translation>작업과 같은 트랜잭션에서 아웃박스 행을 넣고, 아직 보내지 않은 행은 릴레이가 모두 보내게 하세요.</translation>
+        <translation>작업과 같은 트랜잭션에서 아웃박스 행을 넣고, 아직 보내지 않은 행은 전달 프로세스가 모두 보내게 하세요.</translation>
     </message>
     <message>
         <source>Mark or delete exactly that email’s row once mail() has returned or was rejected, and not before. Select only unmarked rows.</source>
@@ -9523,15 +9523,11 @@
     </message>
     <message>
         <source>Make the call in every attempt, even a replay, until you have recorded its success.</source>
-        <translation>성공했다고 기록하기 전까지는 REPLAY로 응답할 때를 포함해 모든 시도에서 호출하세요.</translation>
+        <translation>성공을 기록하기 전까지는 REPLAY로 응답할 때를 포함해 모든 시도에서 서비스를 호출하세요.</translation>
     </message>
     <message>
         <source>No request has the scope %1 and the payload %2.</source>
         <translation>scope가 %1이고 내용이 %2인 요청은 없습니다.</translation>
-    </message>
-    <message>
-        <source>Pass both unchanged, in that order.</source>
-        <translation>두 값을 바꾸지 말고 이 순서대로 넘기세요.</translation>
     </message>
     <message>
         <source>After timeouts alone, the client cannot know whether the job exists. Return UNKNOWN.</source>
@@ -9576,6 +9572,14 @@
     <message>
         <source>%1() raised KeyConflict, because another request had used the same key.</source>
         <translation>다른 요청이 같은 키를 이미 썼기 때문에 %1()에서 KeyConflict가 발생했습니다.</translation>
+    </message>
+    <message>
+        <source>A rejected email must not end the pass. Mark it, and go on with the next row.</source>
+        <translation>메일 하나가 거부되었다고 전달을 멈추면 안 됩니다. 그 행을 처리했다고 표시하고 다음 행으로 넘어가세요.</translation>
+    </message>
+    <message>
+        <source>Pass both unchanged, in that order. Also check where you store and read them on the way.</source>
+        <translation>두 값을 받은 그대로, 이 순서로 넘기세요. 도중에 값을 저장하고 읽는 코드도 확인하세요.</translation>
     </message>
 </context>
 <context>
@@ -13517,12 +13521,8 @@
         <translation>프로그램이 값 “-n”을 옵션으로 여겨 요청을 거부합니다. 안전하지만 여기서는 이런 값도 데이터입니다.</translation>
     </message>
     <message>
-        <source>In a race, a constraint stops the second INSERT, so a real client gets an error and must retry. That is safe, but BEGIN IMMEDIATE before the lookup would make it wait for its reply.</source>
-        <translation>경쟁이 일어나면 제약 조건이 두 번째 INSERT를 막으므로, 실제 클라이언트는 오류를 받고 재시도해야 합니다. 안전하기는 하지만, 조회 전에 BEGIN IMMEDIATE를 실행하면 기다렸다가 응답을 받습니다.</translation>
-    </message>
-    <message>
         <source>In a race, a real client gets “database is locked” and must retry. That is safe, but BEGIN IMMEDIATE before the lookup, on a connection with a timeout, would make it wait for its reply. SQLite ignores the timeout once a transaction has read.</source>
-        <translation>경쟁이 일어나면 실제 클라이언트는 “database is locked” 오류를 받고 재시도해야 합니다. 안전하기는 하지만, 타임아웃을 지정한 연결에서 조회 전에 BEGIN IMMEDIATE를 실행하면 기다렸다가 응답을 받습니다. 트랜잭션이 이미 읽은 뒤에는 SQLite가 타임아웃을 무시합니다.</translation>
+        <translation>경쟁이 일어나면 실제 클라이언트는 “database is locked” 오류를 받고 재시도해야 합니다. 안전하기는 하지만, 타임아웃을 지정한 연결에서 조회 전에 BEGIN IMMEDIATE를 실행하면 기다렸다가 응답을 받습니다. 트랜잭션이 읽기부터 시작했다면 SQLite는 쓰기 잠금을 기다리지 않습니다.</translation>
     </message>
     <message>
         <source>In a race, a real client gets “database is locked” and must retry. That is safe, but with a longer timeout on the connection it would wait for its reply.</source>
@@ -13563,10 +13563,6 @@
     <message>
         <source>passed, with %1 warnings</source>
         <translation>통과, 경고 %1개</translation>
-    </message>
-    <message>
-        <source>A call to the service holds the write lock, so a slow service delays every other request. Make the call before BEGIN instead.</source>
-        <translation>쓰기 잠금을 잡은 채 서비스를 호출하므로, 서비스가 느리면 다른 모든 요청이 지연됩니다. BEGIN 전에 호출하세요.</translation>
     </message>
     <message>
         <source>The keys seem to have fewer than a trillion possible values, so a busy service will see two requests with the same key. Use a whole UUID or hash.</source>
@@ -13651,6 +13647,14 @@
     <message>
         <source>When two requests both switch a new file to WAL, one can get “database is locked”, whatever its timeout. Retry that PRAGMA after the error, or switch once when the database is created.</source>
         <translation>두 요청이 새 파일을 동시에 WAL 모드로 바꾸면, 한쪽은 타임아웃과 상관없이 “database is locked” 오류를 받을 수 있습니다. 이 오류가 나면 그 PRAGMA를 재시도하거나, 데이터베이스를 만들 때 한 번만 바꾸세요.</translation>
+    </message>
+    <message>
+        <source>In a race, a constraint stops the second INSERT, so a real client gets an error and must retry. That is safe, but BEGIN IMMEDIATE before the lookup would make it wait for its reply. An INSERT after that transaction must expect the row to exist.</source>
+        <translation>경쟁이 일어나면 제약 조건이 두 번째 INSERT를 막으므로, 실제 클라이언트는 오류를 받고 재시도해야 합니다. 안전하기는 하지만, 조회 전에 BEGIN IMMEDIATE를 실행하면 기다렸다가 응답을 받습니다. 그 트랜잭션 뒤에 실행하는 INSERT는 행이 이미 있는 경우도 처리해야 합니다.</translation>
+    </message>
+    <message>
+        <source>A call to the service holds the write lock, so a slow service delays every other request. Make the call outside any transaction.</source>
+        <translation>쓰기 잠금을 잡은 채 서비스를 호출하므로, 서비스가 느리면 다른 모든 요청이 지연됩니다. 트랜잭션 밖에서 호출하세요.</translation>
     </message>
 </context>
 <context>
@@ -15372,10 +15376,6 @@
 <context>
     <name>retrylab::FaultAnswer</name>
     <message>
-        <source>✗ Wrong line</source>
-        <translation>✗ 줄이 틀림</translation>
-    </message>
-    <message>
         <source>✗ Wrong</source>
         <translation>✗ 오답</translation>
     </message>
@@ -15386,6 +15386,10 @@
     <message>
         <source>Play</source>
         <translation>재생</translation>
+    </message>
+    <message>
+        <source>✗ Wrong place</source>
+        <translation>✗ 종료 지점 오답</translation>
     </message>
 </context>
 <context>
@@ -18250,6 +18254,14 @@ any level</source>
     <message>
         <source>Check my answers</source>
         <translation>채점하기</translation>
+    </message>
+    <message>
+        <source>Killed %1</source>
+        <translation>%1에 강제 종료</translation>
+    </message>
+    <message>
+        <source>Choose an answer for each of the five faults.</source>
+        <translation>다섯 가지 장애에 모두 답하세요.</translation>
     </message>
 </context>
 <context>

@@ -131,7 +131,7 @@ QStringList Course::order() const
         ids << item.id;
     for (const CourseUnit &unit : units)
         ids += practiceOf(unit);
-    return ids;
+    return ids + furtherReviews();
 }
 
 const CourseStage *Course::stage(const QString &id) const
@@ -178,7 +178,7 @@ QList<Lesson> courseLessons()
 
 QList<Lesson> inCourseOrder(QList<Lesson> lessons)
 {
-    static const QStringList order = builtInCourse().order() + builtInCourse().furtherReviews();
+    static const QStringList order = builtInCourse().order();
     std::ranges::stable_sort(lessons, [](const Lesson &a, const Lesson &b) { return order.indexOf(a.id) < order.indexOf(b.id); });
     return lessons;
 }

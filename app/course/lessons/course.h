@@ -74,7 +74,7 @@ struct Course
     QStringList practiceOf(const CourseUnit &unit) const;
     /// The IDs of the code reviews that are not on the core path.
     QStringList furtherReviews() const;
-    /// The IDs of the core items, then those of the optional practice, without the further reviews.
+    /// The IDs of the core items, then those of the optional practice, which ends with the further reviews.
     QStringList order() const;
     /// Null if the ID is not a stage's.
     const CourseStage *stage(const QString &id) const;
@@ -90,7 +90,7 @@ const Course &builtInCourse();
 /// The built-in lessons and the code reviews. Waits for the resources to be parsed.
 QList<Lesson> courseLessons();
 
-/// A teacher's lessons come first and keep their order. The further reviews come last.
+/// A teacher's lessons come first and keep their order.
 QList<Lesson> inCourseOrder(QList<Lesson> lessons);
 
 } // namespace retrylab

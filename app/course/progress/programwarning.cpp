@@ -36,7 +36,8 @@ constexpr std::array kWarningRows{
     WarningRow{"race-constraint-error", QT_TRANSLATE_NOOP("Warnings", "constraint error in a race"),
                QT_TRANSLATE_NOOP("Warnings",
                                  "In a race, a constraint stops the second INSERT, so a real client gets an error and must "
-                                 "retry. That is safe, but BEGIN IMMEDIATE before the lookup would make it wait for its reply.")},
+                                 "retry. That is safe, but BEGIN IMMEDIATE before the lookup would make it wait for its reply. "
+                                 "An INSERT after that transaction must expect the row to exist.")},
     WarningRow{"race-lock-error", QT_TRANSLATE_NOOP("Warnings", "lock error in a race"),
                QT_TRANSLATE_NOOP("Warnings", "In a race, a real client gets “database is locked” and must retry. That is safe, "
                                              "but BEGIN IMMEDIATE before the lookup, on a connection with a timeout, would make "
@@ -46,7 +47,7 @@ constexpr std::array kWarningRows{
                                              "but with a longer timeout on the connection it would wait for its reply.")},
     WarningRow{"call-holds-write-lock", QT_TRANSLATE_NOOP("Warnings", "call holds the write lock"),
                QT_TRANSLATE_NOOP("Warnings", "A call to the service holds the write lock, so a slow service delays every other "
-                                             "request. Make the call before BEGIN instead.")},
+                                             "request. Make the call outside any transaction.")},
     WarningRow{"call-holds-read-lock", QT_TRANSLATE_NOOP("Warnings", "call holds a read lock"),
                QT_TRANSLATE_NOOP("Warnings", "A call to the service holds a read lock, which blocks writers. Finish reading "
                                              "first, for example with fetchall(), and make the call outside any transaction.")},

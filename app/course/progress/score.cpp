@@ -62,7 +62,7 @@ Score totalScore(const QList<Lesson> &lessons, const Progress &progress)
 QStringList optionalLessonsOf(const HandIn &handIn)
 {
     const QList<CourseItem> core = builtInCourse().coreItems();
-    QStringList ids = builtInCourse().order().mid(core.size()) + builtInCourse().furtherReviews();
+    QStringList ids = builtInCourse().order().mid(core.size());
     for (const CourseItem &item : core) {
         const auto successor = firstAnswerTime(handIn.progress, item.id);
         for (const QString &replaced : item.replaces) {

@@ -203,6 +203,8 @@ private:
             return {cause,
                     ProgramText::tr("Make the call in every attempt, even a replay, until you have recorded its success.")};
         const bool isLostInCrash = m_failure.cause().step.kind == ProgramStep::Kind::Kill;
+        if (!write && !m_calls.isEmpty() && m_calls.constLast().outcome == Rejected)
+            return {cause, ProgramText::tr("A rejected email must not end the pass. Mark it, and go on with the next row.")};
         return {cause, write ? remedy : remedyForOutbox(), source, isLostInCrash && !marksOtherRows ? outboxLesson() : QString()};
     }
 
@@ -235,7 +237,7 @@ private:
         return {ProgramText::tr("%1() gets the wrong scope or payload.").arg(m_service.function),
                 {ProgramText::tr("No request has the scope %1 and the payload %2.")
                      .arg(quotedText(effect.scope), quotedText(effect.payload)),
-                 ProgramText::tr("Pass both unchanged, in that order.")}};
+                 ProgramText::tr("Pass both unchanged, in that order. Also check where you store and read them on the way.")}};
     }
 
     FailureReport sharedKey() const

@@ -82,7 +82,7 @@ private Q_SLOTS:
         QCOMPARE(missedAnswers(reviewLessons()[0], progress), 0);
 
         const QString report = reportMarkdown(m_lessons, handInOf(m_lessons, progress, "Fen", m_time));
-        const qsizetype practice = report.indexOf("## Optional practice");
+        const qsizetype practice = report.indexOf("## Optional practice: 1 of");
         QVERIFY(report.first(practice).contains("### Code review 1\n") && report.sliced(practice).contains("### Code review 40"));
         QVERIFY(report.contains(textOfCode(reviewedCode(reviewLessons()[39]))));
         QVERIFY2(

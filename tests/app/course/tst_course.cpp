@@ -62,7 +62,7 @@ private Q_SLOTS:
             found.removeIf([&required](const QString &id) { return !required.contains(id); });
             QCOMPARE(found, required);
         }
-        QCOMPARE(course.order().size() + course.furtherReviews().size(), m_lessons.size() + stages.size());
+        QCOMPARE(course.order().size(), m_lessons.size() + stages.size());
     }
 
     void repeatedLessonsArePracticeAndStayFinished()

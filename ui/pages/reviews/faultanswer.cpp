@@ -51,7 +51,7 @@ void FaultAnswer::showAnswer(const QString &question, const QString &answer, con
     QPalette ink;
     ink.setColor(m_mark->foregroundRole(), isRight ? colorsOf(palette()).good : colorsOf(palette()).bad);
     m_mark->setPalette(ink);
-    const QString wrong = isOnlyPlaceWrong ? tr("✗ Wrong line") : tr("✗ Wrong");
+    const QString wrong = isOnlyPlaceWrong ? tr("✗ Wrong place") : tr("✗ Wrong");
     m_mark->setText(isRight ? tr("✓ Correct") : wrong);
     m_play->setText(tr("Play"));
     m_play->setAccessibleName(QStringLiteral("%1: %2. %3").arg(m_title->text(), m_mark->text(), m_play->text()));

@@ -24,7 +24,7 @@ namespace retrylab {
 
 namespace {
 
-constexpr int kLinesForRunAndTables = 40; ///< Below this height, a run also takes the room of the assumptions.
+constexpr int kLinesForRunAndTables = 46; ///< Below this height, a run also takes the room of the assumptions.
 
 bool isFurtherReview(const Lesson &review)
 {
@@ -211,7 +211,9 @@ void ReviewPage::showCaption()
     const Guarantee &cell = m_source.key()->guarantees.under(fault);
     const QString bounds = guaranteeBounds(cell, fault);
     QString caption = guaranteeSummary(cell, fault, GuaranteeSettings::of(reviewedExperiment(*m_review)));
-    if (cell.failure && fault == FaultClass::Kill)
+    if (const auto picked = m_source.key()->runs.constFind(m_play->killPoint); picked != m_source.key()->runs.cend())
+        caption = tr("Killed %1").arg(killLabel(picked->experiment));
+    else if (cell.failure && fault == FaultClass::Kill)
         caption = QStringLiteral("%1: %2.").arg(faultClassTitle(fault), reviewAnswerText(*m_review, recordOf(fault)->found));
     else if (cell.failure)
         caption += u' ' + bounds;
@@ -227,7 +229,9 @@ QString ReviewPage::statusText() const
     if (lacksKillPoint())
         return tr("Where does a kill do harm? Click the first line that would not run.");
     const QString kill = answerTo(FaultClass::Kill);
-    return kill.isEmpty() || kill == kReviewSurvives ? QString() : tr("Your answer: %1").arg(reviewAnswerText(*m_review, kill));
+    if (!kill.isEmpty() && kill != kReviewSurvives)
+        return tr("Your answer: %1").arg(reviewAnswerText(*m_review, kill));
+    return tr("Choose an answer for each of the five faults.");
 }
 
 void ReviewPage::refresh()

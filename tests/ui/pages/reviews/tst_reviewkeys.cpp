@@ -106,6 +106,8 @@ private Q_SLOTS:
                 const Guarantee &cell = key.guarantees.under(fault);
                 if (run.events.isEmpty() || failureOfRun(cell.checks.constLast(), endOf(run)).has_value() != !!cell.failure)
                     differences << reviews[i].id + ": the run of " + faultClassId(fault);
+                if (cell.failure && cell.failure->harm.verdict == Verdict::Half) // The question is about effects, not records.
+                    differences << reviews[i].id + ": only half done under " + faultClassId(fault);
             }
         }
         QCOMPARE(differences.join('\n'), "");
