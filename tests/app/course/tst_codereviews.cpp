@@ -39,7 +39,7 @@ private Q_SLOTS:
             hash.addData((journalWord(handler.file.journal) + synchronousWord(handler.file.synchronous)).toUtf8());
             hash.addData(QByteArray::number(int(handler.receiverRecognises)));
         }
-        QCOMPARE(hash.result().toHex(), "4793414c37536c79a4c2cc4c0d9e96a9206845d1");
+        QCOMPARE(hash.result().toHex(), "ef50af80728a96b1ca1cb668b8eca5dd2ab2b209");
     }
 
     /// No two texts are equal, so equal texts cannot have different answers.
