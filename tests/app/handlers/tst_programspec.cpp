@@ -8,6 +8,7 @@
 #include "handlers/checks/specification.h"
 #include "handlers/checks/textvariants.h"
 #include "handlers/report/runtext.h"
+#include "handlers/report/failurereport.h"
 #include "support/testprogram.h"
 
 #include <QRegularExpression>

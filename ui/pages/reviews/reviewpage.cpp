@@ -24,7 +24,8 @@ namespace retrylab {
 
 namespace {
 
-constexpr int kLinesForRunAndTables = 46; ///< Below this height, a run also takes the room of the assumptions.
+/// The heights, in lines of text, from which these are shown together with a run.
+constexpr int kLinesForAssumptions = 40, kLinesForReviewTables = 54;
 
 bool isFurtherReview(const Lesson &review)
 {
@@ -231,7 +232,8 @@ QString ReviewPage::statusText() const
     const QString kill = answerTo(FaultClass::Kill);
     if (!kill.isEmpty() && kill != kReviewSurvives)
         return tr("Your answer: %1").arg(reviewAnswerText(*m_review, kill));
-    return tr("Choose an answer for each of the five faults.");
+    const bool isOpen = std::ranges::any_of(kFaultClasses, [this](FaultClass fault) { return answerTo(fault).isEmpty(); });
+    return isOpen ? tr("Choose an answer for each of the five faults.") : QString();
 }
 
 void ReviewPage::refresh()
@@ -273,9 +275,9 @@ void ReviewPage::refresh()
 
 void ReviewPage::fitHeight()
 {
-    const bool hasRoom = height() >= kLinesForRunAndTables * fontMetrics().height();
-    m_player->setShowsTables(hasRoom);
-    m_assumptions->setVisible(hasRoom || m_player->isHidden());
+    const int lines = height() / fontMetrics().height();
+    m_player->setShowsTables(lines >= kLinesForReviewTables);
+    m_assumptions->setVisible(lines >= kLinesForAssumptions || m_player->isHidden());
 }
 
 void ReviewPage::changeEvent(QEvent *event)

@@ -88,7 +88,8 @@ int WhyPanel::heightForWidth(int width) const
     text->setDefaultFont(m_text->font());
     text->setDocumentMargin(m_text->document()->documentMargin());
     text->setTextWidth(room);
-    return margins.top() + kFooterGap + m_title->heightForWidth(room) + int(std::ceil(text->size().height())) + 2;
+    const int head = std::max(m_title->heightForWidth(room), m_why.verdict ? m_badge->sizeHint().height() : 0);
+    return margins.top() + kFooterGap + head + int(std::ceil(text->size().height())) + 2;
 }
 
 bool WhyPanel::eventFilter(QObject *watched, QEvent *event)

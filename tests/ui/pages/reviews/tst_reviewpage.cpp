@@ -11,6 +11,7 @@
 
 #include <QPushButton>
 #include <QTextBlock>
+#include <QTextBrowser>
 
 using namespace retrylab;
 
@@ -108,10 +109,13 @@ private Q_SLOTS:
         find<QSlider>("reviewRewind")->setValue(int(run.eventCount()));
         QVERIFY(code().extraSelections().constFirst().cursor.selectedText().contains("INSERT INTO requests"));
         picture("played");
+        const auto *explanation = run.findChild<QTextBrowser *>("why");
+        QVERIFY(explanation && explanation->document()->size().height() <= explanation->height());
         QCOMPARE(m_window->size(), QSize(960, 540));
 
         clickLine("INSERT INTO jobs");
         QCOMPARE(run.timeline()->latest().verdict(), Verdict::Once);
+        QCOMPARE(textOf("reviewCaption"), "Killed before INSERT jobs");
         QTest::mouseClick(find<FaultAnswer>("race")->findChild<QToolButton *>(), Qt::LeftButton);
         QVERIFY(textOf("reviewCaption").startsWith("Race: fails (duplicate)."));
         QCOMPARE(run.timeline()->experiment().workers, 2);
