@@ -6600,7 +6600,7 @@
         <translation>메일 서비스는 중복을 제거하지 않습니다.</translation>
     </message>
     <message>
-        <source>`charge` deduplicates by its second argument, if there is one, and keeps those keys for ever.</source>
+        <source>`charge` deduplicates by its second argument, if there is one, and never forgets such a key.</source>
         <translation>`charge`는 두 번째 인자가 있으면 그 키로 중복을 제거하며, 키를 영구히 보관합니다.</translation>
     </message>
     <message>

@@ -155,7 +155,7 @@ QString reviewAssumptions(const Lesson &review)
     }
     if (handler.design.charges())
         sentences << LessonText::tr(
-            "`charge` deduplicates by its second argument, if there is one, and keeps those keys for ever.");
+            "`charge` deduplicates by its second argument, if there is one, and never forgets such a key.");
     if (handler.design.usesCache())
         sentences << LessonText::tr("The workers share the cache, which runs on another machine.");
     return sentences.join(u' ');
