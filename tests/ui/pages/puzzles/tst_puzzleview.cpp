@@ -969,7 +969,7 @@ private Q_SLOTS:
 
         openLesson(QStringLiteral("recap-1"));
         savePicture("recap");
-        QTreeWidgetItem *nextUnit = list->currentItem()->parent()->parent()->child(1);
+        QTreeWidgetItem *nextUnit = list->currentItem()->parent()->parent()->child(2); // The code reviews come first.
         trigger("nextLesson");
         QVERIFY(nextUnit->isExpanded());
         QCOMPARE(list->currentItem()->parent(), nextUnit);
