@@ -9183,7 +9183,7 @@
     </message>
     <message>
         <source>For the missing %1, no call to %2() was made.</source>
-        <translation>%2()를 호출하지 않아 %1 한 건이 빠졌습니다.</translation>
+        <translation>%2() 함수를 호출하지 않아 %1 한 건이 빠졌습니다.</translation>
     </message>
     <message>
         <source>The last call with %1 timed out without arriving, and was never repeated.</source>
