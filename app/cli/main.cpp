@@ -31,6 +31,7 @@ namespace {
 int openWindow(const QStringList &passed)
 {
     const QString program = QDir(QCoreApplication::applicationDirPath()).filePath(QStringLiteral("retrylab-window"));
+    qunsetenv("QT_NO_GLIB");
 #ifdef Q_OS_UNIX
     QList<QByteArray> bytes{QFile::encodeName(program)};
     for (const QString &argument : passed)
@@ -95,6 +96,7 @@ int dispatch(const Invocation &call)
 
 int main(int argc, char *argv[])
 {
+    qputenv("QT_NO_GLIB", "1"); // Only the window needs GLib's event loop, which slows a search.
     const QCoreApplication app(argc, argv);
     QCoreApplication::setOrganizationName(QStringLiteral("retrylab")); // As in the window, whose grades it reads.
     QCoreApplication::setApplicationName(QStringLiteral("retrylab"));

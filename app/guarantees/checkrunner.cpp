@@ -2,10 +2,13 @@
 
 #include "guarantees/checkcases.h"
 #include "storage/labfile/scratchfolder.h"
+#include "support/base/parallel.h"
 
 #include <QEventLoop>
 
+#include <condition_variable>
 #include <functional>
+#include <mutex>
 #include <utility>
 
 namespace retrylab {
@@ -44,35 +47,88 @@ void GuaranteeCheckRunner::judge(const Case &one, const RunResult &run)
         m_runner.stop();
 }
 
-Result<GuaranteeTable> searchGuarantees(GuaranteeTable table, GuaranteeCache &cache,
-                                        const std::function<void(const GuaranteeTable &)> &progress,
-                                        const std::function<void(const GuaranteeCheck &, const GuaranteeCheckResult &)> &found)
+namespace {
+
+/// Shares the missing checks of a table among threads. A result can call for further checks.
+class GuaranteeQueue
+{
+public:
+    GuaranteeQueue(GuaranteeTable table, GuaranteeCache &cache, const GuaranteeObserver &observer)
+        : m_table(std::move(table)), m_cache(cache), m_observer(observer)
+    {
+    }
+
+    /// Waits while other threads run every missing check. Returns nothing when the search has ended.
+    std::optional<GuaranteeCheck> take()
+    {
+        std::unique_lock lock(m_mutex);
+        for (;; m_changed.wait(lock)) {
+            QList<GuaranteeCheck> missing = m_cache.fill(m_table);
+            if (m_error || missing.isEmpty())
+                return std::nullopt;
+            missing.removeIf([this](const GuaranteeCheck &check) { return m_running.contains(check); });
+            if (missing.isEmpty())
+                continue;
+            if (m_observer.progress)
+                m_observer.progress(m_table);
+            // The longest searches start as soon as they are known, so that no thread is left alone with one.
+            const auto longest = std::ranges::find(missing, CheckKind::KillsInWorkerRace, &GuaranteeCheck::kind);
+            return m_running.emplaceBack(longest == missing.end() ? missing.constFirst() : *longest);
+        }
+    }
+
+    void finish(const GuaranteeCheck &check, const Result<GuaranteeCheckResult> &result)
+    {
+        const std::lock_guard lock(m_mutex);
+        m_running.removeOne(check);
+        m_changed.notify_all();
+        if (!result) {
+            m_error = m_error.value_or(result.error());
+            return;
+        }
+        m_cache.insert(check, *result);
+        if (m_observer.found)
+            m_observer.found(check, *result);
+    }
+
+    Result<GuaranteeTable> result() const { return m_error ? Result<GuaranteeTable>(*m_error) : m_table; }
+
+private:
+    std::mutex m_mutex;
+    std::condition_variable m_changed;
+    GuaranteeTable m_table;
+    GuaranteeCache &m_cache;
+    const GuaranteeObserver &m_observer;
+    QList<GuaranteeCheck> m_running;
+    std::optional<Error> m_error;
+};
+
+void runQueuedChecks(GuaranteeQueue &queue, const QString &folder)
+{
+    QEventLoop loop; // It gives a new thread the event dispatcher that the pool needs.
+    WorkerPool pool(WorkerPool::defaultProgram(), 0, true);
+    pool.forkWorkers();
+    while (const std::optional<GuaranteeCheck> check = queue.take()) {
+        const GuaranteeCheckRunner runner(*check, folder, pool, [&](const Result<GuaranteeCheckResult> &result) {
+            queue.finish(*check, result);
+            loop.quit();
+        });
+        loop.exec();
+    }
+}
+
+} // namespace
+
+Result<GuaranteeTable> searchGuarantees(GuaranteeTable table, GuaranteeCache &cache, const GuaranteeObserver &observer)
 {
     if (cache.fill(table).isEmpty())
         return table;
     const ScratchFolder folder;
     if (!folder.isValid())
         return folder.error();
-    WorkerPool pool(WorkerPool::defaultProgram(), 0, true);
-    pool.forkWorkers();
-    for (auto missing = cache.fill(table); !missing.isEmpty(); missing = cache.fill(table)) {
-        if (progress)
-            progress(table);
-        Result<GuaranteeCheckResult> result = GuaranteeCheckResult();
-        QEventLoop loop;
-        const GuaranteeCheckRunner runner(missing.constFirst(), folder.path(), pool,
-                                          [&](const Result<GuaranteeCheckResult> &own) {
-                                              result = own;
-                                              loop.quit();
-                                          });
-        loop.exec();
-        if (!result)
-            return result.error();
-        cache.insert(missing.constFirst(), *result);
-        if (found)
-            found(missing.constFirst(), *result);
-    }
-    return table;
+    GuaranteeQueue queue(table, cache, observer);
+    runOnThreads(parallelThreadCount(), [&](int) { runQueuedChecks(queue, folder.path()); });
+    return queue.result();
 }
 
 } // namespace retrylab

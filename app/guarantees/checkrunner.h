@@ -24,10 +24,14 @@ private:
     FaultRunner m_runner;
 };
 
-/// Runs every check that the table needs and `cache` lacks, in a local event loop. `progress` is called before each one, and
-/// `found` after it.
-Result<GuaranteeTable>
-searchGuarantees(GuaranteeTable table, GuaranteeCache &cache, const std::function<void(const GuaranteeTable &)> &progress = {},
-                 const std::function<void(const GuaranteeCheck &, const GuaranteeCheckResult &)> &found = {});
+/// The functions are called from any thread, one at a time.
+struct GuaranteeObserver
+{
+    std::function<void(const GuaranteeTable &)> progress = {};                             ///< Before each check.
+    std::function<void(const GuaranteeCheck &, const GuaranteeCheckResult &)> found = {}; ///< After each check.
+};
+
+/// Runs every check that the table needs and `cache` lacks, several at a time. Blocks in a local event loop.
+Result<GuaranteeTable> searchGuarantees(GuaranteeTable table, GuaranteeCache &cache, const GuaranteeObserver &observer = {});
 
 } // namespace retrylab

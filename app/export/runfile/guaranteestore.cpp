@@ -67,7 +67,7 @@ Result<GuaranteeTable> findGuarantees(const GuaranteeTable &table, StoredResults
     GuaranteeCache cache;
     if (stored == StoredResults::Use)
         store.loadInto(cache, table);
-    return searchGuarantees(table, cache, progress, std::bind_front(&GuaranteeStore::save, &store));
+    return searchGuarantees(table, cache, {progress, std::bind_front(&GuaranteeStore::save, &store)});
 }
 
 } // namespace retrylab

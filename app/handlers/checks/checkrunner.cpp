@@ -3,13 +3,12 @@
 #include "handlers/checks/historyshrinker.h"
 #include "handlers/checks/warningsearch.h"
 #include "handlers/tracing/tracerecorder.h"
+#include "support/base/parallel.h"
 
 #include <QFile>
 
 #include <algorithm>
 #include <atomic>
-#include <system_error>
-#include <thread>
 
 namespace retrylab {
 
@@ -155,16 +154,7 @@ Result<std::vector<HistoryResult>> CheckRunner::runAll(const QList<PlannedHistor
         }
         workspace.setStopToken(m_setup.stop);
     };
-    {
-        std::vector<std::jthread> threads;
-        try {
-            for (std::size_t thread = 1; thread < std::min(m_threads, results.size()); ++thread)
-                threads.emplace_back(work, thread);
-        } catch (const std::system_error &) {
-            m_threads = threads.size() + 1; // The system has no more threads to spare.
-        }
-        work(0);
-    }
+    runOnThreads(int(std::min(m_threads, results.size())), work);
     for (const auto &error : errors) {
         if (error)
             return *error;

@@ -3,10 +3,10 @@
 #include "handlers/checks/checkrunner.h"
 #include "handlers/tracing/shiftedclock.h"
 #include "support/base/logging.h"
+#include "support/base/parallel.h"
 #include "support/platform/startfailure.h"
 
 #include <QElapsedTimer>
-#include <QThread>
 
 #include <algorithm>
 
@@ -21,11 +21,10 @@ public:
     ProgramChecker(const ProgramAttackOptions &options, const ProgramLaunch &launch, TracerKind tracer, QString untracedReason)
         : m_options(options), m_untracedReason(std::move(untracedReason)), m_report(*options.assignment)
     {
-        constexpr int kMaxThreads = 4;
         m_report.tracer = tracer;
         m_report.setResult({.check = ProgramCheck::PowerCut, .isStrict = options.requiresStrictDurability});
         m_report.cutsPower = options.cutsPower && options.checks.contains(ProgramCheck::PowerCut);
-        for (int i = 0; i < std::clamp(QThread::idealThreadCount(), 1, kMaxThreads); ++i) {
+        for (int i = 0; i < parallelThreadCount(); ++i) {
             m_workspaces.emplace_back(launch, tracer, *options.assignment);
             m_workspaces.back().setStopToken(options.stop);
             m_workspaces.back().setLimits({.replyMs = options.timeoutMs, .repeatsTimeouts = options.repeatsTimeouts});

@@ -185,6 +185,7 @@ TracedCommand ProgramWorkspace::commandFor(const ProgramStep &step, Patience pat
         command.environment << QStringLiteral("PYTHONPYCACHEPREFIX=%1/.cache/python").arg(m_sandbox.homeFolder());
     command.clock = &m_clock;
     command.checksClock = patience == Patience::Unlimited;
+    command.spare = m_tracer == TracerKind::Python ? &m_spare : nullptr;
     command.stop = m_stop;
     command.timeoutMs = m_limits.replyMs;
     if (patience != Patience::Unlimited)

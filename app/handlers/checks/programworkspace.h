@@ -6,6 +6,7 @@
 #include "handlers/checks/replyreader.h"
 #include "handlers/tracing/programlaunch.h"
 #include "handlers/tracing/shiftedclock.h"
+#include "handlers/tracing/sparerunner.h"
 
 namespace retrylab {
 
@@ -80,6 +81,7 @@ private:
     TracerKind m_tracer;
     const Assignment &m_assignment;
     ShiftedClock m_clock;
+    SpareRunner m_spare;
     QStringList m_preloading; ///< The environment that gives a program under seccomp the shifted clock.
     int m_zone = 0;
     ReplyReader m_replyReader;

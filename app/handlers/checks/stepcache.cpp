@@ -30,6 +30,29 @@ bool wasStopped(const StepResult &result)
 
 } // namespace
 
+/// Makes other threads wait while this one runs a step, so that it runs only once.
+class StepCache::Claim
+{
+public:
+    Claim(StepCache &cache, QByteArray key) : m_cache(cache), m_key(std::move(key))
+    {
+        std::unique_lock lock(cache.m_mutex);
+        cache.m_released.wait(lock, [this] { return !m_cache.m_claimed.contains(m_key); });
+        cache.m_claimed.insert(m_key);
+    }
+    ~Claim()
+    {
+        const std::lock_guard lock(m_cache.m_mutex);
+        m_cache.m_claimed.remove(m_key);
+        m_cache.m_released.notify_all();
+    }
+    Q_DISABLE_COPY_MOVE(Claim)
+
+private:
+    StepCache &m_cache;
+    QByteArray m_key;
+};
+
 Result<std::shared_ptr<const Observation>> StepCache::observe(ProgramWorkspace &workspace, const ProgramState &state,
                                                               const ProgramStep &step, Patience patience)
 {
@@ -38,6 +61,7 @@ Result<std::shared_ptr<const Observation>> StepCache::observe(ProgramWorkspace &
                                               .timedOutLock = step.timedOutLock,
                                               .hasIdleConnection = step.hasIdleConnection,
                                               .entry = step.entry});
+    const Claim claim(*this, key);
     if (const std::lock_guard lock(m_mutex); m_observations.contains(key))
         return m_observations.value(key);
     auto seen = workspace.observe(state, step, patience);
@@ -45,14 +69,12 @@ Result<std::shared_ptr<const Observation>> StepCache::observe(ProgramWorkspace &
         return seen.error();
     auto shared = std::make_shared<const Observation>(std::move(*seen));
     const std::lock_guard lock(m_mutex);
-    ++m_runs;
     if (wasStopped(shared->result))
         return shared;
     if (!m_results.contains(key))
         m_results.insert(key, shared->result);
-    if (!m_observations.contains(key)) // Another thread may have been faster, and its snapshots may be in use.
-        m_observations.insert(key, shared);
-    return m_observations.value(key);
+    m_observations.insert(key, shared);
+    return shared;
 }
 
 Result<StepResult> StepCache::execute(ProgramWorkspace &workspace, const ProgramState &state, const ProgramStep &step,
@@ -67,6 +89,7 @@ Result<StepResult> StepCache::execute(ProgramWorkspace &workspace, const Program
     if (step.cut)
         return workspace.execute(state, step, patience);
     const QByteArray key = cacheKeyOf(state, step);
+    const Claim claim(*this, key);
     if (const std::lock_guard lock(m_mutex); m_results.contains(key)) {
         // A run that an impatient client cut short says nothing about a patient one.
         StepResult known = m_results.value(key);
@@ -76,7 +99,6 @@ Result<StepResult> StepCache::execute(ProgramWorkspace &workspace, const Program
     auto result = workspace.execute(state, step, patience);
     if (result && !wasStopped(*result)) {
         const std::lock_guard lock(m_mutex);
-        m_runs += int(result->runs.size());
         m_results.insert(key, *result);
     }
     return result;
@@ -92,7 +114,10 @@ void StepCache::clear()
 int StepCache::runs() const
 {
     const std::lock_guard lock(m_mutex);
-    return m_runs;
+    int runs = 0;
+    for (const StepResult &result : m_results)
+        runs += int(result.runs.size());
+    return runs;
 }
 
 } // namespace retrylab

@@ -3,7 +3,9 @@
 #include "handlers/checks/programworkspace.h"
 
 #include <QHash>
+#include <QSet>
 
+#include <condition_variable>
 #include <mutex>
 
 namespace retrylab {
@@ -21,13 +23,16 @@ public:
     Result<StepResult> execute(ProgramWorkspace &workspace, const ProgramState &state, const ProgramStep &step,
                                Patience patience);
     void clear();
-    int runs() const; ///< Executions of the program so far.
+    int runs() const; ///< The runs of the program whose results it holds.
 
 private:
+    class Claim;
+
     mutable std::mutex m_mutex;
+    std::condition_variable m_released;
+    QSet<QByteArray> m_claimed;
     QHash<QByteArray, std::shared_ptr<const Observation>> m_observations;
     QHash<QByteArray, StepResult> m_results;
-    int m_runs = 0;
 };
 
 } // namespace retrylab

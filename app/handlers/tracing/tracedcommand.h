@@ -17,6 +17,7 @@
 namespace retrylab {
 
 class ShiftedClock;
+class SpareRunner;
 struct StepHooks;
 
 /// How a program is observed.
@@ -95,6 +96,7 @@ struct TracedCommand
     bool checksClock = false;       ///< Find out ProgramEnd::readsShiftedClock, which is slow under seccomp.
     std::function<SyscallAction(const InterceptedSyscall &)> onSyscall = {}; ///< Default: Allow. Allowed syncs are skipped.
     const StepHooks *stepping = nullptr;                                     ///< For the Python runner.
+    SpareRunner *spare = nullptr;                                            ///< For the Python runner.
     std::stop_token stop = {};
     int timeoutMs = 20'000; ///< The longest time without output or an intercepted call.
     int totalMs = 120'000;  ///< The longest run, not counting the time spent in `onSyscall`.

@@ -1,7 +1,7 @@
 #include "handlers/tracing/watchedprocess.h"
 
-#include "handlers/sandbox/sandboxlaunch.h"
 #include "handlers/tracing/processtree.h"
+#include "handlers/tracing/sparerunner.h"
 
 #include <utility>
 
@@ -9,9 +9,10 @@ namespace retrylab {
 
 Result<> WatchedProcess::start()
 {
-    m_process.setProcessLimit(kMaxProgramProcesses);
-    if (auto launched = launchIn(m_command.sandbox, m_process, m_command.argv, m_command.environment); !launched)
-        return launched;
+    auto started = m_command.spare ? m_command.spare->take(m_command) : startProcessOf(m_command);
+    if (!started)
+        return started.error();
+    m_process = std::move(*started);
     m_runDeadline.setRemainingTime(m_command.totalMs);
     noteActivity();
     return Done{};
@@ -19,7 +20,7 @@ Result<> WatchedProcess::start()
 
 bool WatchedProcess::exceedsMemoryLimit()
 {
-    const qint64 process = m_process.processId();
+    const qint64 process = m_process->processId();
     if (process <= 0 || !m_memoryCheck.hasExpired())
         return false;
     m_memoryCheck.setRemainingTime(memoryCheckMs);
@@ -31,13 +32,13 @@ bool WatchedProcess::readInto(QByteArray &output)
     using Reason = ProgramEnd::Reason;
     constexpr int kPollIntervalMs = 50;
     while (!m_isFinished) {
-        if (m_process.bytesAvailable() == 0)
-            m_process.waitForReadyRead(kPollIntervalMs);
-        const QByteArray more = m_process.readAllStandardOutput();
+        if (m_process->bytesAvailable() == 0)
+            m_process->waitForReadyRead(kPollIntervalMs);
+        const QByteArray more = m_process->readAllStandardOutput();
         // On Windows, that wait returns at once if the output has been closed.
-        if (more.isEmpty() && m_process.state() != QProcess::NotRunning)
-            m_process.waitForFinished(1);
-        m_end.errorOutput += m_process.readAllStandardError();
+        if (more.isEmpty() && m_process->state() != QProcess::NotRunning)
+            m_process->waitForFinished(1);
+        m_end.errorOutput += m_process->readAllStandardError();
         if (m_command.stop.stop_requested())
             finish(Reason::Stopped);
         else if (m_end.errorOutput.size() > kMaxOutputBytes)
@@ -46,9 +47,9 @@ bool WatchedProcess::readInto(QByteArray &output)
             finish(Reason::TooMuchMemory);
         else if (m_runDeadline.hasExpired())
             finish(Reason::TotalTimeout, m_command.totalMs / 1000);
-        else if (more.isEmpty() && m_process.bytesAvailable() == 0 && m_process.state() == QProcess::NotRunning)
-            finish(m_process.exitStatus() == QProcess::CrashExit ? Reason::Signal : Reason::Exited, m_process.exitCode());
-        else if (m_process.state() != QProcess::NotRunning && m_idleDeadline.hasExpired())
+        else if (more.isEmpty() && m_process->bytesAvailable() == 0 && m_process->state() == QProcess::NotRunning)
+            finish(m_process->exitStatus() == QProcess::CrashExit ? Reason::Signal : Reason::Exited, m_process->exitCode());
+        else if (m_process->state() != QProcess::NotRunning && m_idleDeadline.hasExpired())
             finish(Reason::IdleTimeout, m_command.timeoutMs / 1000);
         output += more;
         if (!more.isEmpty() && !m_isFinished)
@@ -73,8 +74,8 @@ void WatchedProcess::finish(ProgramEnd::Reason reason, int code)
 
 ProgramEnd WatchedProcess::takeEnd()
 {
-    m_process.killAndWait();
-    m_end.errorOutput += m_process.readAllStandardError();
+    m_process->killAndWait();
+    m_end.errorOutput += m_process->readAllStandardError();
     m_end.errorOutput.truncate(kMaxOutputBytes);
     return std::move(m_end);
 }

@@ -5,6 +5,8 @@
 
 #include <QDeadlineTimer>
 
+#include <memory>
+
 namespace retrylab {
 
 /// A BoundProcess with the limits of a TracedCommand. It needs no event loop. The process and its children are killed
@@ -15,9 +17,10 @@ public:
     explicit WatchedProcess(const TracedCommand &command) : m_command(command) {}
     Q_DISABLE_COPY_MOVE(WatchedProcess)
 
+    /// The other functions require that it has succeeded.
     Result<> start();
-    void write(const QByteArray &bytes) { m_process.write(bytes); }
-    void closeInput() { m_process.closeWriteChannel(); }
+    void write(const QByteArray &bytes) { m_process->write(bytes); }
+    void closeInput() { m_process->closeWriteChannel(); }
     /// Blocks until there is more standard output, and appends it. Returns false once the run has ended.
     bool readInto(QByteArray &output);
     /// Restarts the idle timeout. `pausedMs` does not count towards the total time.
@@ -25,7 +28,7 @@ public:
     /// Ends the run. Only the first reason is recorded.
     void finish(ProgramEnd::Reason reason, int code = 0);
     bool isFinished() const { return m_isFinished; }
-    qint64 processId() const { return m_process.processId(); }
+    qint64 processId() const { return m_process->processId(); }
     const QByteArray &errorOutput() const { return m_end.errorOutput; }
     /// Waits until the process is gone, because Windows cannot delete the files that it has open.
     ProgramEnd takeEnd();
@@ -36,7 +39,7 @@ private:
     bool exceedsMemoryLimit();
 
     const TracedCommand &m_command;
-    BoundProcess m_process;
+    std::unique_ptr<BoundProcess> m_process;
     QDeadlineTimer m_idleDeadline, m_runDeadline, m_memoryCheck{memoryCheckMs};
     ProgramEnd m_end;
     bool m_isFinished = false;

@@ -42,6 +42,8 @@ int ClientPolicy::pauseMs(int client, int request, int tryNo) const
 {
     constexpr qint64 kLongest = 3'600'000;
     const qint64 whole = std::min(qint64(backoffMs) << std::clamp(tryNo - 1, 0, 30), kLongest);
+    if (jitter == 0) // Seeding the generator is slow, and a search asks at every step.
+        return int(whole);
     // The standard lays down every bit of this generator; what its distributions make of it differs among libraries.
     const quint32 place[] = {quint32(seed), quint32(client), quint32(request), quint32(tryNo)};
     const quint64 chance = QRandomGenerator(place, std::size(place)).generate();

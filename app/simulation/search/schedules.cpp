@@ -263,9 +263,9 @@ void ScheduleSearch::branch(int index, const Decision &decision, const Decision 
     };
     state.deadlock = has(Choice::Kind::Lock) && !has(Choice::Kind::Step);
     state.choices.append(decision.permutation.toCanonical(decision.chosen));
-    // A step that nobody else can see leaves nothing behind after a kill, so a kill before it stands for one after it.
-    const bool followsInvisibleStep = m_options.onlyEnds && m_options.swap && before && before->chosen.kind == Choice::Kind::Step
-        && (before->footprint.reads | before->footprint.writes) == Footprint::None;
+    // A step that only reads or takes a lock leaves nothing behind after a kill, so a kill before it stands for one after it.
+    const bool followsTracelessStep = m_options.onlyEnds && m_options.swap && before && before->chosen.kind == Choice::Kind::Step
+        && (before->footprint.writes & ~(Footprint::Lock | Footprint::Readers)) == Footprint::None;
     for (const Choice &other : decision.free) {
         if (other == decision.chosen || (other.kind == Choice::Kind::Kill && (killed || !m_options.kills))
             || (other.kind == Choice::Kind::Copy && !m_options.duplicates))
@@ -274,7 +274,7 @@ void ScheduleSearch::branch(int index, const Decision &decision, const Decision 
         state.choices.append(choice);
         const Schedule way = path + Schedule{other};
         const bool couldBeEarlier = m_options.merge && m_options.swap && before
-            && (!isSame(other, before->chosen) || (followsInvisibleStep && other.kind == Choice::Kind::Kill))
+            && (!isSame(other, before->chosen) || (followsTracelessStep && other.kind == Choice::Kind::Kill))
             && m_states[from].choices.contains(before->permutation.toCanonical(other));
         if (couldBeEarlier)
             m_detours.append({from, before->permutation.toCanonical(before->chosen), before->permutation.toCanonical(other), index, choice, way});
@@ -291,9 +291,10 @@ void ScheduleSearch::takeDetours()
         const Edge *first = before.edge(detour.other), *by = before.edge(detour.by);
         if (!first)
             return false;
-        if (isSame(detour.by, detour.other)) { // A kill after an invisible step.
+        if (isSame(detour.by, detour.other)) { // A kill after a step that leaves no trace.
             Edge same = *first;
             same.naming = first->naming.relativeTo(by->naming);
+            same.footprint.writes |= by->footprint.writes; // The kill releases what the step has locked.
             note(detour.state, detour.choice, same);
             return true;
         }

@@ -1,7 +1,5 @@
 #include "simulation/worker/forkedprocess.h"
 
-#include "simulation/worker/workertemplate.h"
-
 #include <algorithm>
 #include <utility>
 
@@ -19,13 +17,13 @@ namespace retrylab {
 
 std::unique_ptr<ForkedProcess> ForkedProcess::from(const std::shared_ptr<WorkerTemplate> &parentTemplate)
 {
-    const int channel = parentTemplate ? parentTemplate->fork() : -1;
-    return std::unique_ptr<ForkedProcess>(channel >= 0 ? new ForkedProcess(channel, parentTemplate) : nullptr);
+    const auto channel = parentTemplate ? parentTemplate->fork() : std::nullopt;
+    return std::unique_ptr<ForkedProcess>(channel ? new ForkedProcess(*channel, parentTemplate) : nullptr);
 }
 
-ForkedProcess::ForkedProcess(int channel, const std::shared_ptr<WorkerTemplate> &parentTemplate)
-    : m_template(parentTemplate), m_channel(channel), m_readable(channel, QSocketNotifier::Read),
-      m_writable(channel, QSocketNotifier::Write)
+ForkedProcess::ForkedProcess(WorkerChannel channel, const std::shared_ptr<WorkerTemplate> &parentTemplate)
+    : m_template(parentTemplate), m_channel(channel), m_readable(channel.output, QSocketNotifier::Read),
+      m_writable(channel.input, QSocketNotifier::Write)
 {
     m_writable.setEnabled(false);
     connect(&m_readable, &QSocketNotifier::activated, this, &ForkedProcess::listen);
@@ -54,7 +52,7 @@ ForkedProcess::~ForkedProcess()
 {
     // Only who is born can be reaped. Without its template the channel of any other ends.
     for (int tries = 0; tries < 2 && !m_pid && !m_isOver; ++tries) {
-        pollfd born{m_channel, POLLIN, 0};
+        pollfd born{m_channel.output, POLLIN, 0};
         if (finished([&] { return poll(&born, 1, kLongestBirthMs); }) == 1)
             read();
         else if (const auto parentTemplate = m_template.lock())
@@ -63,7 +61,7 @@ ForkedProcess::~ForkedProcess()
     reap();
     m_readable.setEnabled(false);
     m_writable.setEnabled(false);
-    close(m_channel);
+    m_channel.close();
 }
 
 /// What it has said; nothing if it says no more, which m_isOver tells.
@@ -77,7 +75,7 @@ QByteArray ForkedProcess::read()
     message.msg_iovlen = 1;
     message.msg_control = room;
     message.msg_controllen = sizeof room;
-    const ssize_t length = finished([&] { return recvmsg(m_channel, &message, MSG_DONTWAIT); });
+    const ssize_t length = finished([&] { return recvmsg(m_channel.output, &message, MSG_DONTWAIT); });
     m_isOver = length == 0 || (length < 0 && errno != EAGAIN);
     const cmsghdr *header = length > 0 && !m_pid ? CMSG_FIRSTHDR(&message) : nullptr;
     if (header && header->cmsg_type == SCM_CREDENTIALS) {
@@ -85,7 +83,7 @@ QByteArray ForkedProcess::read()
         std::memcpy(&who, CMSG_DATA(header), sizeof who);
         m_pid = who.pid;
         const int off = 0;
-        setsockopt(m_channel, SOL_SOCKET, SO_PASSCRED, &off, sizeof off);
+        setsockopt(m_channel.output, SOL_SOCKET, SO_PASSCRED, &off, sizeof off);
     }
     return {bytes, std::max<ssize_t>(length, 0)};
 }
@@ -119,7 +117,7 @@ void ForkedProcess::send()
 {
     while (!m_unsent.isEmpty()) {
         const ssize_t sent = finished([this] {
-            return ::send(m_channel, m_unsent.constData(), std::size_t(m_unsent.size()), MSG_NOSIGNAL | MSG_DONTWAIT);
+            return ::send(m_channel.input, m_unsent.constData(), std::size_t(m_unsent.size()), MSG_NOSIGNAL | MSG_DONTWAIT);
         });
         if (sent < 0 && errno != EAGAIN)
             m_unsent.clear(); // It has ended, as listen() will hear.

@@ -1,5 +1,7 @@
 #pragma once
 
+#include "simulation/worker/workertemplate.h"
+
 #include <QByteArray>
 #include <QObject>
 #include <QSocketNotifier>
@@ -7,8 +9,6 @@
 #include <memory>
 
 namespace retrylab {
-
-class WorkerTemplate;
 
 /// A worker that a template has forked: what QProcess is to one that was started.
 class ForkedProcess : public QObject
@@ -31,14 +31,14 @@ Q_SIGNALS:
     void forkFailed();
 
 private:
-    ForkedProcess(int channel, const std::shared_ptr<WorkerTemplate> &parentTemplate);
+    ForkedProcess(WorkerChannel channel, const std::shared_ptr<WorkerTemplate> &parentTemplate);
     QByteArray read();
     void listen();
     void send();
     int reap();
 
     std::weak_ptr<WorkerTemplate> m_template;
-    int m_channel;
+    WorkerChannel m_channel;
     QSocketNotifier m_readable;
     QSocketNotifier m_writable;
     QByteArray m_unsent;

@@ -19,12 +19,12 @@ namespace retrylab {
 
 namespace {
 
-/// One byte, and with it a socket for the new process.
+/// One byte, and with it the sockets for the new process.
 struct Order
 {
     char byte = 0;
     iovec bytes{&byte, 1};
-    alignas(cmsghdr) char room[CMSG_SPACE(sizeof(int))]{};
+    alignas(cmsghdr) char room[CMSG_SPACE(sizeof(WorkerChannel))]{};
     msghdr message{};
 
     Order()
@@ -37,6 +37,12 @@ struct Order
 };
 
 } // namespace
+
+void WorkerChannel::close() const
+{
+    ::close(input);
+    ::close(output);
+}
 
 WorkerTemplate::WorkerTemplate(const QString &program)
 {
@@ -71,25 +77,30 @@ WorkerTemplate::~WorkerTemplate()
     m_process.waitForFinished(-1);
 }
 
-int WorkerTemplate::fork()
+std::optional<WorkerChannel> WorkerTemplate::fork()
 {
-    int ends[2];
-    if (socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, ends) != 0)
-        return -1;
+    int input[2], output[2];
+    if (socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, input) != 0)
+        return std::nullopt;
+    if (socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, output) != 0) {
+        WorkerChannel{input[0], input[1]}.close();
+        return std::nullopt;
+    }
+    const WorkerChannel ours{input[0], output[0]}, theirs{input[1], output[1]};
     const int on = 1; // With what the new process says, the kernel says who it is.
-    setsockopt(ends[0], SOL_SOCKET, SO_PASSCRED, &on, sizeof on);
+    setsockopt(ours.output, SOL_SOCKET, SO_PASSCRED, &on, sizeof on);
     Order order;
     cmsghdr *header = CMSG_FIRSTHDR(&order.message);
     header->cmsg_level = SOL_SOCKET;
     header->cmsg_type = SCM_RIGHTS;
-    header->cmsg_len = CMSG_LEN(sizeof(int));
-    std::memcpy(CMSG_DATA(header), &ends[1], sizeof(int));
+    header->cmsg_len = CMSG_LEN(sizeof theirs);
+    std::memcpy(CMSG_DATA(header), &theirs, sizeof theirs);
     const bool sent = sendmsg(m_orders, &order.message, MSG_NOSIGNAL | MSG_DONTWAIT) == 1;
-    close(ends[1]);
+    theirs.close();
     if (sent)
-        return ends[0];
-    close(ends[0]);
-    return -1;
+        return ours;
+    ours.close();
+    return std::nullopt;
 }
 
 void WorkerTemplate::end()
@@ -104,18 +115,18 @@ bool WorkerTemplate::serve()
         if (recvmsg(STDIN_FILENO, &order.message, MSG_CMSG_CLOEXEC) != 1)
             return false;
         const cmsghdr *header = CMSG_FIRSTHDR(&order.message);
-        if (!header || header->cmsg_type != SCM_RIGHTS)
+        if (!header || header->cmsg_type != SCM_RIGHTS || header->cmsg_len != CMSG_LEN(sizeof(WorkerChannel)))
             return false;
-        int channel;
-        std::memcpy(&channel, CMSG_DATA(header), sizeof(int));
+        WorkerChannel channel{};
+        std::memcpy(&channel, CMSG_DATA(header), sizeof channel);
         // A sibling of this process, not its child: the app hears of its end, reaps it, and takes it along when it dies.
         // The kernel takes the signal that tells of its end from this process, so that none may be asked for.
         const bool isNew = syscall(SYS_clone, CLONE_PARENT, nullptr, nullptr, nullptr, nullptr) == 0;
         if (isNew) {
-            dup2(channel, STDIN_FILENO);
-            dup2(channel, STDOUT_FILENO);
+            dup2(channel.input, STDIN_FILENO);
+            dup2(channel.output, STDOUT_FILENO);
         }
-        close(channel);
+        channel.close();
         if (isNew)
             return true;
     }
@@ -128,9 +139,9 @@ WorkerTemplate::WorkerTemplate(const QString &)
     Q_UNUSED(m_orders)
 }
 WorkerTemplate::~WorkerTemplate() = default;
-int WorkerTemplate::fork()
+std::optional<WorkerChannel> WorkerTemplate::fork()
 {
-    return -1;
+    return std::nullopt;
 }
 void WorkerTemplate::end() {}
 bool WorkerTemplate::serve()

@@ -2,7 +2,18 @@
 
 #include <QProcess>
 
+#include <optional>
+
 namespace retrylab {
+
+/// The sockets for a worker's standard input and output. With one for both, reading a reply would wake the waiting worker.
+struct WorkerChannel
+{
+    int input;
+    int output; ///< The first message comes with credentials (SO_PASSCRED).
+
+    void close() const;
+};
 
 /// A process that has loaded all that a worker needs, and forks one whenever it is asked to: that takes a fraction of what
 /// a start takes. Only Linux can fork a child for somebody else; elsewhere, and where a program is no template, nobody is
@@ -16,9 +27,8 @@ public:
     WorkerTemplate(const WorkerTemplate &) = delete;
     WorkerTemplate &operator=(const WorkerTemplate &) = delete;
 
-    /// The app's end of a socket that is the new worker's standard input and output, and comes with credentials
-    /// (SO_PASSCRED). It ends without a word if there comes no worker. -1: there will be none.
-    int fork();
+    /// The app's ends. The output ends without a word if no worker comes.
+    std::optional<WorkerChannel> fork();
     /// SIGKILL: for one that does not answer.
     void end();
 

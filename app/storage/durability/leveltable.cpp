@@ -2,6 +2,7 @@
 
 #include "storage/labfile/labfile.h"
 #include "storage/labfile/scratchfolder.h"
+#include "support/base/parallel.h"
 #include "support/i18n/contexts.h"
 
 #include <QDir>
@@ -139,19 +140,13 @@ Workload levelWorkload(const FileSettings &settings, bool withCheckpoint)
     return workload;
 }
 
-Result<LevelCell> measureLevel(const FileSettings &settings, const LevelTableOptions &options)
+namespace {
+
+/// Without the commit times.
+Result<LevelCell> exploreLevel(const FileSettings &settings, const LevelTableOptions &options)
 {
     LevelCell cell;
     cell.settings = settings;
-    const auto timing = timeCell(settings, options);
-    if (!timing)
-        return timing.error();
-    cell.syncsPerCommit = timing->syncs;
-    cell.directorySyncsPerCommit = timing->directorySyncs;
-    cell.commitMicroseconds = timing->microseconds;
-    cell.quickQuarter = timing->quickQuarter;
-    cell.slowQuarter = timing->slowQuarter;
-    cell.timedCommits = timing->commits;
     ExploreOptions how;
     how.statesPerCut = options.statesPerCut;
     how.seed = options.seed;
@@ -182,21 +177,46 @@ Result<LevelCell> measureLevel(const FileSettings &settings, const LevelTableOpt
     return cell;
 }
 
+Result<LevelCell> withTiming(Result<LevelCell> cell, const LevelTableOptions &options)
+{
+    const auto timing = cell ? timeCell(cell->settings, options) : cell.error();
+    if (!timing)
+        return timing.error();
+    cell->syncsPerCommit = timing->syncs;
+    cell->directorySyncsPerCommit = timing->directorySyncs;
+    cell->commitMicroseconds = timing->microseconds;
+    cell->quickQuarter = timing->quickQuarter;
+    cell->slowQuarter = timing->slowQuarter;
+    cell->timedCommits = timing->commits;
+    return cell;
+}
+
+} // namespace
+
+Result<LevelCell> measureLevel(const FileSettings &settings, const LevelTableOptions &options)
+{
+    return withTiming(exploreLevel(settings, options), options);
+}
+
 Result<QList<LevelCell>> measureLevels(const LevelTableOptions &options)
 {
+    QList<FileSettings> settings;
+    for (const Journal journal : allJournals()) {
+        for (const Synchronous level : allSynchronous())
+            settings.append({journal, level});
+    }
+    std::vector<Result<LevelCell>> explored(settings.size(), LevelCell());
+    forEachInParallel(settings.size(), [&](qsizetype index) { explored[index] = exploreLevel(settings.at(index), options); });
     QList<LevelCell> cells;
-    const int total = int(allJournals().size() * allSynchronous().size());
-    for (Journal journal : allJournals()) {
-        for (Synchronous level : allSynchronous()) {
-            const auto cell = measureLevel({journal, level}, options);
-            if (!cell)
-                return cell.error();
-            if (options.stop.stop_requested())
-                return cells; // The last one may be incomplete.
-            cells.append(*cell);
-            if (options.progress)
-                options.progress(int(cells.size()), total, *cell);
-        }
+    for (const Result<LevelCell> &untimed : explored) { // Other work would distort the times.
+        const auto cell = withTiming(untimed, options);
+        if (!cell)
+            return cell.error();
+        if (options.stop.stop_requested())
+            return cells; // The last one may be incomplete.
+        cells.append(*cell);
+        if (options.progress)
+            options.progress(int(cells.size()), int(settings.size()), *cell);
     }
     return cells;
 }

@@ -64,7 +64,7 @@ struct LevelTableOptions
     std::function<void(int done, int total, const LevelCell &cell)> progress;
 };
 
-/// Measures the cells one after the other, allJournals() by allSynchronous(): some seconds on an ordinary disk. When
+/// Explores all cells in parallel, and then times them in turn, allJournals() by allSynchronous(). When
 /// stopped it returns the cells that are complete. Call it from any thread but the window's.
 Result<QList<LevelCell>> measureLevels(const LevelTableOptions &options = {});
 Result<LevelCell> measureLevel(const FileSettings &settings, const LevelTableOptions &options = {});

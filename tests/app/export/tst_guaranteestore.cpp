@@ -56,7 +56,7 @@ private Q_SLOTS:
         const GuaranteeStore store(ResultCache(folder.path(), "build"));
         GuaranteeTable table = GuaranteeTable::of({*findDesign(u"effect-first"), *findDesign(u"set-value")}, {});
         GuaranteeCache searched, loaded;
-        const auto found = searchGuarantees(table, searched, {}, std::bind_front(&GuaranteeStore::save, &store));
+        const auto found = searchGuarantees(table, searched, {.found = std::bind_front(&GuaranteeStore::save, &store)});
         QVERIFY(found && found->rows[0].under(FaultClass::Race).failure);
         store.loadInto(loaded, table);
         QVERIFY(loaded.fill(table).isEmpty());

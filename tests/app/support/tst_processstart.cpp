@@ -40,11 +40,11 @@ private Q_SLOTS:
     void theWorkerTemplateStartsWithoutFork()
     {
         WorkerTemplate workers(WorkerPool::defaultProgram());
-        const int channel = workers.fork();
-        QVERIFY(channel >= 0);
+        const auto channel = workers.fork();
+        QVERIFY(channel);
         char firstByte = 0;
-        QCOMPARE(read(channel, &firstByte, 1), 1); // The worker introduces itself.
-        close(channel);
+        QCOMPARE(read(channel->output, &firstByte, 1), 1); // The worker introduces itself.
+        channel->close();
         QCOMPARE(forkCount().load(), 0);
     }
 };

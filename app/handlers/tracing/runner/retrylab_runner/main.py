@@ -64,7 +64,8 @@ def _report(channel: Channel, error: BaseException) -> int:
 
 def main() -> None:
     channel = Channel()
-    folder_path, failing_write, pace, kill_line, epoch_us, mode, *sys.argv = channel.read_request()
+    directory, folder_path, failing_write, pace, kill_line, epoch_us, mode, *sys.argv = channel.read_request()
+    os.chdir(directory or ".")  # Since this process started, the previous run may have replaced it.
     channel.start_line_sampler()
     folder, clock = Folder(folder_path), Clock(channel, int(epoch_us))
     files, vfs = FileHooks(channel, folder), VfsHooks(channel, folder, clock)
@@ -93,6 +94,7 @@ def main() -> None:
     sys.addaudithook(audit)
     preloaded = set(sys.modules) - {"__main__"}
     gc.freeze()  # Collections then skip the objects that exist by now.
+    gc.enable()
     code, is_interrupted = 0, False
     try:
         if mode == "assignment":

@@ -1,0 +1,19 @@
+#pragma once
+
+#include <QtGlobal>
+
+#include <functional>
+
+namespace retrylab {
+
+/// One for each core, up to a limit that bounds the memory.
+int parallelThreadCount();
+
+/// Calls `work` with each number below `count`, concurrently, and waits. Number 0 runs in the calling thread. If the system has
+/// no thread to spare, the higher numbers are left out, so the calls must share their work.
+void runOnThreads(int count, const std::function<void(int)> &work);
+
+/// Calls `work` once for each index below `count`, on parallelThreadCount() threads, and waits. The calls start in order.
+void forEachInParallel(qsizetype count, const std::function<void(qsizetype)> &work);
+
+} // namespace retrylab
