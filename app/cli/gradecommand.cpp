@@ -2,6 +2,7 @@
 #include "classroom/gradebook/gradebookmatch.h"
 #include "classroom/gradebook/gradebookreader.h"
 #include "classroom/gradebook/uploadsteps.h"
+#include "classroom/grading/classgrader.h"
 #include "classroom/grading/classgrades.h"
 #include "classroom/grading/feedbackfolder.h"
 #include "classroom/grading/gradesheet.h"
@@ -81,11 +82,6 @@ bool sharesResults(const Invocation &call, const GradingOptions &grading)
            grading.seed == usual.seed;
 }
 
-GradeRecord testedRecord(const Submission &submission, const GradingOptions &grading)
-{
-    return recordOf(submission, gradeSubmission(submission, grading), grading.requiresStrictDurability);
-}
-
 /// Adds what the teacher has entered in the window.
 void addReview(GradeRecord &record, const Review &review)
 {
@@ -161,18 +157,15 @@ public:
     Q_DISABLE_COPY_MOVE(GradingRun)
 
     /// Returns the exit code.
-    int run(GradingOptions grading)
+    int run(const GradingOptions &grading)
     {
-        const QList<ProgramCheck> all = grading.assignment->checks();
-        for (const Submission &submission : m_submissions) {
-            qsizetype checks = 0;
-            grading.checked = [&](const CheckResult &result) {
-                checks = result.check == all.constFirst() ? 1 : std::min(checks + 1, all.size());
-                showProgress(submission, checks, all.size());
-            };
-            showProgress(submission, 0, all.size());
-            add(submission, testedRecord(submission, grading), grading);
-        }
+        const auto progress = [&](qsizetype index, int checks) {
+            showProgress(m_submissions[index], checks, grading.assignment->checks().size());
+        };
+        const auto graded = [&](qsizetype index, const Grade &grade) {
+            add(m_submissions[index], recordOf(m_submissions[index], grade, grading.requiresStrictDurability), grading);
+        };
+        gradeClass(m_submissions, grading, {progress, graded});
         return report();
     }
 
@@ -349,7 +342,7 @@ int gradeCommand(const Invocation &call, const Options &options)
     if (!hasPrograms) {
         QList<GradeRecord> grades;
         for (const Submission &submission : found->submissions) {
-            grades << testedRecord(submission, grading);
+            grades << recordOf(submission, gradeSubmission(submission, grading), grading.requiresStrictDurability);
             addReview(grades.last(), GradeStore(assignment).readReview(submission));
         }
         printGrades(grades, assignment, call, options);

@@ -3,6 +3,7 @@
 #include "export/emojifilter.h"
 #include "export/svgdevice.h"
 #include "export/textprobe.h"
+#include "support/base/parallel.h"
 #include "support/i18n/contexts.h"
 #include "support/i18n/language.h"
 
@@ -203,6 +204,26 @@ Result<QByteArray> figureData(const Figure &figure, QStringView format, int scal
                              : writeSvg(figure, buffer)))
         return Error{ErrorCode::CannotPrint, {}, {}};
     return data;
+}
+
+QList<Result<QByteArray>> pngFiles(const QList<Figure> &figures, int scale)
+{
+    constexpr int kQuality = 60; // zlib's level 3 takes two thirds of the default's time. PNG is lossless at any level.
+    std::vector<Result<QByteArray>> files;
+    QList<QImage> images;
+    for (const Figure &figure : figures) { // A figure's text layouts belong to this thread.
+        const Result<> drawable = checkCharacters(figure);
+        files.emplace_back(drawable ? Result<QByteArray>(QByteArray()) : drawable.error());
+        images << (drawable ? figureImage(figure, scale) : QImage());
+    }
+    forEachInParallel(figures.size(), [&](qsizetype index) {
+        if (!files[index])
+            return;
+        QBuffer buffer(&*files[index]);
+        if (!images.at(index).save(&buffer, "PNG", kQuality))
+            files[index] = Error{ErrorCode::CannotPrint, {}, {}};
+    });
+    return {files.begin(), files.end()};
 }
 
 Result<QByteArray> pdfData(const Document &document)

@@ -16,6 +16,8 @@ QStringList figureFormats();
 /// The whole file. PDF has its fonts in it, SVG has letters as outlines, and neither has a date: the same figure gives
 /// the same bytes. Fails as checkCharacters() does.
 Result<QByteArray> figureData(const Figure &figure, QStringView format, int scale);
+/// figureData() for PNG, compressed in parallel. All the images are in memory at once.
+QList<Result<QByteArray>> pngFiles(const QList<Figure> &figures, int scale);
 
 /// Fails with the code points and places of any characters that no installed font can draw.
 Result<> checkCharacters(const Figure &figure);

@@ -15,6 +15,7 @@
 #include "export/webpage/webpage.h"
 #include "simulation/worker/workerpool.h"
 #include "storage/labfile/scratchfolder.h"
+#include "support/base/parallel.h"
 #include "support/files/typedpath.h"
 #include "support/i18n/contexts.h"
 #include "widgets/glyphs.h"
@@ -65,6 +66,9 @@ QString lectureKindFor(const QString &output)
 class LectureOutput
 {
 public:
+    /// The arguments apply to its figures.
+    explicit LectureOutput(QString format = u"png"_s, int scale = 2) : m_format(std::move(format)), m_scale(scale) {}
+
     void add(const QString &typedPath, const Result<QByteArray> &data)
     {
         if (data)
@@ -75,15 +79,32 @@ public:
             m_errors << data.error();
     }
 
+    void addFigure(const QString &typedPath, const Figure &figure)
+    {
+        if (m_format != u"png")
+            return add(typedPath, figureData(figure, m_format, m_scale));
+        m_queuedPaths << typedPath;
+        m_queuedFigures << figure;
+        if (m_queuedFigures.size() == parallelThreadCount())
+            finishFigures();
+    }
+
     /// Adds the pages of a step's figure to a folder, and returns their names.
-    QStringList addPages(const QString &folder, const QString &stem, const QList<Figure> &pages, const QString &format, int scale)
+    QStringList addPages(const QString &folder, const QString &stem, const QList<Figure> &pages)
     {
         QStringList names;
         for (const Figure &page : pages) {
-            names << stem + (names.isEmpty() ? QString() : u"-%1"_s.arg(names.size() + 1)) + u'.' + format;
-            add(folder.isEmpty() ? names.constLast() : QDir(folder).filePath(names.constLast()), figureData(page, format, scale));
+            names << stem + (names.isEmpty() ? QString() : u"-%1"_s.arg(names.size() + 1)) + u'.' + m_format;
+            addFigure(folder.isEmpty() ? names.constLast() : QDir(folder).filePath(names.constLast()), page);
         }
         return names;
+    }
+
+    /// Call it after the last figure.
+    void finishFigures()
+    {
+        for (const Result<QByteArray> &file : pngFiles(std::exchange(m_queuedFigures, {}), m_scale))
+            add(m_queuedPaths.takeFirst(), file);
     }
 
     QList<Error> errors() const
@@ -110,6 +131,10 @@ public:
     const QList<OutputFile> &files() const { return m_set.files; }
 
 private:
+    QString m_format;
+    int m_scale;
+    QStringList m_queuedPaths;
+    QList<Figure> m_queuedFigures;
     FileSet m_set;
     QStringList m_missingCharacters;
     QList<Error> m_errors;
@@ -163,9 +188,10 @@ ExitCode writeOfficeFile(const QList<SavedRun> &runs, OfficeFormat format, const
         const QSizeF size = (which == NotesFigure::Guarantees ? slideBodyArea : slidePictureArea).size();
         const QList<Figure> pages = isDeck ? slideFigures(runs[index], index + 1, which, Scheme::Light, size)
                                            : wordFigures(runs[index], index + 1, which);
-        return pictures.addPages({}, figureStem(index, runs.size(), which), pages, u"png"_s, 2);
+        return pictures.addPages({}, figureStem(index, runs.size(), which), pages);
     };
     const QString markdown = (isDeck ? lectureDeck : lectureHandout)(runs, addPicture);
+    pictures.finishFigures();
     if (!pictures.errors().isEmpty())
         return reportErrors(pictures.errors());
     const auto converted = convertWithPandoc(pandoc, format, markdown, pictures.files());
@@ -181,26 +207,27 @@ QList<Error> writeLecture(const QList<SavedRun> &runs, const QString &kind, cons
     const Scheme scheme = theme == u"dark" ? Scheme::Dark : theme == u"print" ? Scheme::Print : Scheme::Light;
     const FigurePreset preset = figurePresetFromId(call.value(u"preset")).value_or(FigurePreset::Page);
     const int scale = kind == u"notes" || preset == FigurePreset::Column ? 3 : 2; // For a projector, or for small print.
-    LectureOutput output;
+    LectureOutput output(format, scale);
     if (kind == u"figures") {
         const auto hasFigure = [](const SavedRun &run) { return !run.isText() || run.commit; };
         if (std::ranges::none_of(runs, hasFigure))
             return {badArgument(CommandLineText::tr("the lecture has only text slides, so there are no figures"))};
         for (qsizetype number = 1; number <= runs.size(); ++number) {
             if (hasFigure(runs[number - 1]))
-                output.add(QDir(path).filePath(figureFileName(number, runs.size(), format)),
-                           figureData(lectureFigure(runs[number - 1], number, scheme, preset), format, scale));
+                output.addFigure(QDir(path).filePath(figureFileName(number, runs.size(), format)),
+                                 lectureFigure(runs[number - 1], number, scheme, preset));
         }
+        output.finishFigures();
     } else if (kind == u"notes") {
         QHash<QString, QStringList> names; // The slides and the handout can share a figure.
         const auto addFigure = [&](qsizetype index, NotesFigure which) {
             const QString stem = figureStem(index, runs.size(), which);
             if (!names.contains(stem))
-                names[stem] = output.addPages(path, stem, notesFigures(runs[index], index + 1, which, scheme, preset), format,
-                                              scale);
+                names[stem] = output.addPages(path, stem, notesFigures(runs[index], index + 1, which, scheme, preset));
             return names[stem];
         };
         const QString notes = lectureNotes(runs, addFigure), handout = lectureHandout(runs, addFigure);
+        output.finishFigures();
         output.add(QDir(path).filePath(u"notes.md"_s), notes.toUtf8());
         output.add(QDir(path).filePath(u"handout.md"_s), handout.toUtf8());
     } else if (kind == u"worksheet") {

@@ -201,6 +201,7 @@ Result<> buildAndTest(Grade &grade, const Submission &submission, const GradingO
                                   .assignment = options.assignment,
                                   .timeoutMs = options.timeoutMs,
                                   .testsEveryRule = true,
+                                  .threads = options.threads,
                                   .stop = options.stop,
                                   .checked = options.checked});
     return checkFolderIsWritable(checks);

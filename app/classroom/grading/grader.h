@@ -28,6 +28,7 @@ struct GradingOptions
     int timeoutMs = ProgramAttackOptions().timeoutMs;
     int buildTimeoutMs = 120'000;
     const Assignment *assignment = &handlerAssignment();
+    int threads = parallelThreadCount();
     std::stop_token stop = {};
     std::function<void(const CheckResult &)> checked = {}; ///< Called on the calling thread after each check.
 };
@@ -73,7 +74,7 @@ bool hasProgramToRun(const Submission &submission, const GradingOptions &options
 /// Writes the files to a private temporary folder, builds them, runs every check including power cuts, and deletes the folder.
 /// Of several candidates for the main file, the best counts.
 /// After a stop request, the result is incomplete.
-/// Blocks and uses every core; callable from any thread.
+/// Blocks; callable from any thread.
 Grade gradeSubmission(const Submission &submission, const GradingOptions &options);
 
 } // namespace retrylab

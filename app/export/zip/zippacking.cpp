@@ -9,6 +9,7 @@ namespace retrylab {
 
 Result<QByteArray> packZip(const QMap<QString, QByteArray> &members, bool hasDates)
 {
+    constexpr int kFastLevel = 3; // The default is the slowest level, and most of the bytes are compressed pictures.
     const Error error{ErrorCode::CannotCreate, QStringLiteral("zip"), {}}; // Only a lack of memory can cause it.
     const std::unique_ptr<zip_source_t, decltype(&zip_source_free)> buffer(zip_source_buffer_create(nullptr, 0, 0, nullptr),
                                                                            &zip_source_free);
@@ -17,13 +18,16 @@ Result<QByteArray> packZip(const QMap<QString, QByteArray> &members, bool hasDat
         return error;
     zip_source_keep(buffer.get());
     bool isComplete = true;
-    for (auto member = members.cbegin(); member != members.cend() && isComplete; ++member) {
+    for (auto member = members.cbegin(); member != members.cend(); ++member) {
         zip_source_t *data = zip_source_buffer(archive, member->constData(), member->size(), 0);
         const zip_int64_t index = data ? zip_file_add(archive, member.key().toUtf8().constData(), data, ZIP_FL_ENC_UTF_8) : -1;
         isComplete = index >= 0;
-        if (!isComplete)
+        if (!isComplete) {
             zip_source_free(data);
-        else if (!hasDates)
+            break;
+        }
+        zip_set_file_compression(archive, index, ZIP_CM_DEFLATE, kFastLevel);
+        if (!hasDates)
             zip_file_set_mtime(archive, index, QDate(1980, 1, 2).startOfDay().toSecsSinceEpoch(), 0);
     }
     if (!isComplete || zip_close(archive) != 0) {

@@ -3,7 +3,6 @@
 #include "handlers/checks/checkrunner.h"
 #include "handlers/tracing/shiftedclock.h"
 #include "support/base/logging.h"
-#include "support/base/parallel.h"
 #include "support/platform/startfailure.h"
 
 #include <QElapsedTimer>
@@ -24,7 +23,7 @@ public:
         m_report.tracer = tracer;
         m_report.setResult({.check = ProgramCheck::PowerCut, .isStrict = options.requiresStrictDurability});
         m_report.cutsPower = options.cutsPower && options.checks.contains(ProgramCheck::PowerCut);
-        for (int i = 0; i < parallelThreadCount(); ++i) {
+        for (int i = 0; i < options.threads; ++i) {
             m_workspaces.emplace_back(launch, tracer, *options.assignment);
             m_workspaces.back().setStopToken(options.stop);
             m_workspaces.back().setLimits({.replyMs = options.timeoutMs, .repeatsTimeouts = options.repeatsTimeouts});

@@ -3,6 +3,7 @@
 #include "handlers/checks/programreport.h"
 #include "handlers/tracing/programcommand.h"
 #include "storage/labfile/settings.h"
+#include "support/base/parallel.h"
 
 #include <functional>
 
@@ -26,6 +27,7 @@ struct ProgramAttackOptions
     QList<TracerKind> tracers = {TracerKind::Python, TracerKind::Seccomp, TracerKind::None};
     bool testsEveryRule = false; ///< For grading; see Assignment::prerequisitesWithinRule().
     bool keepsHistories = false; ///< Fill in CheckResult::survived.
+    int threads = parallelThreadCount();
     std::stop_token stop = {};
     /// Called on the calling thread after each check, and again if its result changes or testing starts over.
     std::function<void(const CheckResult &)> checked = {};

@@ -133,6 +133,7 @@ Workload levelWorkload(const FileSettings &settings, bool withCheckpoint)
 {
     Workload workload;
     workload.settings = settings;
+    workload.skipsSyncs = true;
     if (withCheckpoint) {
         workload.transactions = 3;
         workload.checkpointAfter = 2;

@@ -6,6 +6,7 @@
 #include <sqlite3.h>
 
 #include <QFile>
+#include <QScopeGuard>
 
 #include <cstring>
 
@@ -63,6 +64,11 @@ std::optional<Tables> readLabTables(sqlite3 *db)
     tables.counts = {tables.jobs.size(), tables.records.size()};
     tables.messages = tables.outbox.size();
     return isRead ? std::optional(tables) : std::nullopt;
+}
+
+std::optional<Tables> readIntactTables(sqlite3 *db)
+{
+    return passesIntegrityCheck(db) ? readLabTables(db) : std::nullopt;
 }
 
 /// Asks an open database, by its name in the connection.
@@ -137,32 +143,31 @@ void Recovery::detach()
     }
 }
 
-Recovered Recovery::recover()
+/// Most states of a commit are rolled back to the same bytes, which need to be read only once. Returns nothing for a database
+/// that cannot be attached.
+template<typename Found>
+Found Recovery::readRecovered(Memo<Found> &memo, Found (*read)(sqlite3 *))
 {
     if (!attach())
         return {};
-    const Recovered found = examine(m_db);
-    detach();
-    return found;
+    const auto detaches = qScopeGuard([this] { detach(); });
+    const std::vector<char> &bytes = m_disk->file(FileRole::Database).bytes;
+    if (m_disk->file(FileRole::Wal).exists || bytes.size() > kMaxRememberedDatabaseBytes)
+        return read(m_db);
+    const QByteArray database(bytes.data(), qsizetype(bytes.size()));
+    if (!memo.contains(database))
+        memo.insert(database, new Found(read(m_db)));
+    return *memo.object(database);
+}
+
+Recovered Recovery::recover()
+{
+    return readRecovered(m_summaries, &examine);
 }
 
 std::optional<Tables> Recovery::recoverRows()
 {
-    if (!attach())
-        return std::nullopt;
-    const auto read = [this] { return passesIntegrityCheck(m_db) ? readLabTables(m_db) : std::nullopt; };
-    const std::vector<char> &bytes = m_disk->file(FileRole::Database).bytes;
-    std::optional<Tables> rows;
-    if (m_disk->file(FileRole::Wal).exists || bytes.size() > kMaxRememberedDatabaseBytes) {
-        rows = read();
-    } else {
-        const auto [entry, isNew] = m_rowsOfDatabase.try_emplace(std::string(bytes.data(), bytes.size()));
-        if (isNew)
-            entry->second = read();
-        rows = entry->second;
-    }
-    detach();
-    return rows;
+    return readRecovered(m_rows, &readIntactTables);
 }
 
 Recovered Recovery::recover(const DiskState &state)

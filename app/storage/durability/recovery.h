@@ -3,9 +3,9 @@
 #include "storage/labfile/diskstate.h"
 #include "storage/labfile/rows.h"
 
+#include <QCache>
+
 #include <memory>
-#include <string>
-#include <unordered_map>
 
 struct sqlite3;
 struct sqlite3_stmt;
@@ -45,14 +45,20 @@ public:
     static Recovered recoverFiles(const QString &path);
 
 private:
+    /// The most recent results, by the bytes of the database after its rollback.
+    template<typename Found>
+    using Memo = QCache<QByteArray, Found>;
+
+    template<typename Found>
+    Found readRecovered(Memo<Found> &memo, Found (*read)(sqlite3 *));
     void connect();
     void disconnect();
     bool attach();
     void detach();
 
     std::unique_ptr<MemoryVfs> m_disk;
-    /// By the database after its rollback. Most states of a commit are rolled back to the same bytes.
-    std::unordered_map<std::string, std::optional<Tables>> m_rowsOfDatabase;
+    Memo<Recovered> m_summaries;
+    Memo<std::optional<Tables>> m_rows;
     sqlite3 *m_db = nullptr;
     sqlite3_stmt *m_attach = nullptr;
     sqlite3_stmt *m_detach = nullptr;

@@ -1,5 +1,6 @@
 #include "pages/classroom/gradingsession.h"
 
+#include "classroom/grading/classgrader.h"
 #include "handlers/sandbox/confinement.h"
 #include "model/experiment/experiment.h"
 
@@ -81,26 +82,23 @@ void GradingSession::grade(const GradingSettings &settings, const QList<qsizetyp
                                 .givesPartialCredit = settings.givesPartialCredit,
                                 .isUnconfined = !canConfine(),
                                 .assignment = m_grades.assignment};
-    m_task.restart([this, settings, chosen, submissions = m_grades.submissions(), rows](const BackgroundTask::Context &context) {
+    QList<Submission> submissions;
+    for (const qsizetype row : rows)
+        submissions << m_grades.rows.at(row).submission;
+    m_task.restart([this, settings, chosen, submissions, rows](const BackgroundTask::Context &context) {
         if (const auto checked = checkGradingOptions(chosen); !checked)
             return context.post([this, error = checked.error()] { setState(State::Idle, error); });
         context.post([this, settings] { useSettings(settings); }); // Only now, so that a mistyped command keeps the grades.
         const int checksEach = int(chosen.assignment->checks().size()), allChecks = checksEach * int(rows.size());
-        int finished = 0, checks = 0;
+        const auto progress = [&](qsizetype index, int checks) {
+            context.post([this, done = int(index) * checksEach + checks, allChecks] { Q_EMIT progressed(done, allChecks); });
+        };
+        const auto graded = [&](qsizetype index, const Grade &grade) {
+            context.post([this, row = rows[index], grade] { addGrade(row, grade); });
+        };
         GradingOptions options = chosen;
         options.stop = context.stopToken();
-        options.checked = [&](const CheckResult &) {
-            checks = std::min(checks + 1, checksEach);
-            context.post([this, done = finished * checksEach + checks, allChecks] { Q_EMIT progressed(done, allChecks); });
-        };
-        for (const qsizetype row : rows) {
-            const Grade grade = gradeSubmission(submissions[row], options);
-            if (options.stop.stop_requested())
-                break;
-            context.post([this, row, grade] { addGrade(row, grade); });
-            ++finished;
-            checks = 0;
-        }
+        gradeClass(submissions, options, {progress, graded});
         context.post([this] { setState(State::Idle); });
     });
 }
