@@ -49,6 +49,11 @@ void GuaranteeCheckRunner::judge(const Case &one, const RunResult &run)
 
 namespace {
 
+bool killsInRace(const GuaranteeCheck &check)
+{
+    return check.kind == CheckKind::KillsInRelayRace || check.kind == CheckKind::KillsInWorkerRace;
+}
+
 /// Shares the missing checks of a table among threads. A result can call for further checks.
 class GuaranteeQueue
 {
@@ -72,7 +77,7 @@ public:
             if (m_observer.progress)
                 m_observer.progress(m_table);
             // The longest searches start as soon as they are known, so that no thread is left alone with one.
-            const auto longest = std::ranges::find(missing, CheckKind::KillsInWorkerRace, &GuaranteeCheck::kind);
+            const auto longest = std::ranges::find_if(missing, killsInRace);
             return m_running.emplaceBack(longest == missing.end() ? missing.constFirst() : *longest);
         }
     }

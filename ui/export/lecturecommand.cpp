@@ -85,7 +85,7 @@ public:
             return add(typedPath, figureData(figure, m_format, m_scale));
         m_queuedPaths << typedPath;
         m_queuedFigures << figure;
-        if (m_queuedFigures.size() == parallelThreadCount())
+        if (m_queuedFigures.size() == 2 * parallelThreadCount())
             finishFigures();
     }
 

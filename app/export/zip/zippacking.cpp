@@ -9,7 +9,6 @@ namespace retrylab {
 
 Result<QByteArray> packZip(const QMap<QString, QByteArray> &members, bool hasDates)
 {
-    constexpr int kFastLevel = 3; // The default is the slowest level, and most of the bytes are compressed pictures.
     const Error error{ErrorCode::CannotCreate, QStringLiteral("zip"), {}}; // Only a lack of memory can cause it.
     const std::unique_ptr<zip_source_t, decltype(&zip_source_free)> buffer(zip_source_buffer_create(nullptr, 0, 0, nullptr),
                                                                            &zip_source_free);
@@ -26,7 +25,8 @@ Result<QByteArray> packZip(const QMap<QString, QByteArray> &members, bool hasDat
             zip_source_free(data);
             break;
         }
-        zip_set_file_compression(archive, index, ZIP_CM_DEFLATE, kFastLevel);
+        if (member.key().endsWith(u".png")) // It is compressed already.
+            zip_set_file_compression(archive, index, ZIP_CM_STORE, 0);
         if (!hasDates)
             zip_file_set_mtime(archive, index, QDate(1980, 1, 2).startOfDay().toSecsSinceEpoch(), 0);
     }
