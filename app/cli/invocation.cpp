@@ -3,6 +3,7 @@
 #include "cli/help.h"
 #include "cli/options.h"
 #include "cli/output.h"
+#include "cli/progressline.h"
 #include "cli/suggestion.h"
 #include "model/experiment/experimentfields.h"
 #include "support/files/typedpath.h"
@@ -280,6 +281,9 @@ int execute(const Invocation &call, CommandHandler handler)
     const auto options = Options::read(call);
     if (!options)
         return usageError(options.error().text());
+    std::optional<ProgressClock> clock;
+    if (!call.command().name.isEmpty() && call.command().name != u"window")
+        clock.emplace();
     try {
         return handler(call, *options);
     } catch (const std::bad_alloc &) {

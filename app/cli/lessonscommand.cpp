@@ -7,11 +7,15 @@
 #include "course/lessons/lessonrunner.h"
 #include "course/puzzles/puzzlecheck.h"
 #include "course/puzzles/tasksearch.h"
+#include "support/base/parallel.h"
 #include "support/i18n/contexts.h"
 #include "support/i18n/language.h"
 
 #include <QDir>
 #include <QEventLoop>
+
+#include <atomic>
+#include <functional>
 
 namespace retrylab {
 
@@ -68,6 +72,36 @@ QStringList searchTasks(const Lesson &lesson, WorkerPool &pool, QTextStream &out
     return problems;
 }
 
+struct LessonCheck
+{
+    QStringList problems;
+    QString output;
+};
+
+Result<LessonCheck> checkLesson(const Lesson &lesson)
+{
+    QEventLoop loop; // It gives a new thread the event dispatcher that the workers need.
+    LessonRunner runner(WorkerPool::defaultProgram());
+    Result<Findings> findings = Findings();
+    const auto finish = [&](const Findings &found, const std::optional<Error> &error) {
+        findings = error ? Result<Findings>(*error) : found;
+        loop.quit();
+    };
+    QObject::connect(&runner, &LessonRunner::finished, &loop, finish, Qt::QueuedConnection);
+    runner.start(runsToCheck(lesson));
+    loop.exec();
+    if (!findings)
+        return findings.error();
+    WorkerPool pool(WorkerPool::defaultProgram(), 1, true);
+    pool.forkWorkers();
+    LessonCheck check;
+    QTextStream out(&check.output);
+    check.problems = problemsFound(lesson, *findings) + searchTasks(lesson, pool, out);
+    if (check.problems.isEmpty())
+        out << printableText(CommandLineText::tr("%1: OK").arg(lesson.id)) << Qt::endl;
+    return check;
+}
+
 /// In a terminal, a question is known by its beginning.
 Sheet withShortTexts(Sheet sheet)
 {
@@ -108,34 +142,21 @@ int lessonsListCommand(const Invocation &call, const Options &options)
 int lessonsCheckCommand(const Invocation &call, const Options &)
 {
     const LessonShelf shelf = shelfOf(call);
-    QTextStream out(stdout);
-    int exit = shelf.errors.isEmpty() ? ExitOk : ExitUnexpected;
-    LessonRunner runner(WorkerPool::defaultProgram());
-    WorkerPool pool(WorkerPool::defaultProgram(), 1, true);
-    pool.forkWorkers();
-    for (const Lesson &lesson : shelf.lessons) {
-        QEventLoop loop;
-        Findings findings;
-        std::optional<Error> error;
-        QObject::connect(&runner, &LessonRunner::finished, &loop, [&](const Findings &found, const std::optional<Error> &why) {
-            findings = found;
-            error = why;
-            loop.quit();
-        }, Qt::QueuedConnection);
-        runner.start(runsToCheck(lesson));
-        loop.exec();
-        if (error) {
-            complain(QStringLiteral("%1: %2").arg(lesson.id, error->text()));
-            return ExitCouldNotRun;
-        }
-        const QStringList problems = problemsFound(lesson, findings) + searchTasks(lesson, pool, out);
-        for (const QString &problem : problems)
-            complain(QStringLiteral("%1: %2").arg(lesson.id, problem));
-        if (problems.isEmpty())
-            out << printableText(CommandLineText::tr("%1: OK").arg(lesson.id)) << Qt::endl;
-        else
-            exit = ExitUnexpected;
-    }
+    std::atomic<int> exit = shelf.errors.isEmpty() ? ExitOk : ExitUnexpected;
+    const auto report = [&exit](const QString &id, const Result<LessonCheck> &check) {
+        if (exit == ExitCouldNotRun)
+            return;
+        if (check)
+            printText(check->output);
+        for (const QString &problem : check ? check->problems : QStringList{check.error().text()})
+            complain(QStringLiteral("%1: %2").arg(id, problem));
+        if (!check || !check->problems.isEmpty())
+            exit = check ? ExitUnexpected : ExitCouldNotRun;
+    };
+    runAndReportInOrder(shelf.lessons.size(), [&](qsizetype index) {
+        const Lesson &lesson = shelf.lessons.at(index);
+        return std::bind_front(report, lesson.id, exit == ExitCouldNotRun ? LessonCheck() : checkLesson(lesson));
+    });
     return exit;
 }
 

@@ -2,6 +2,7 @@
 
 #include "cli/invocation.h"
 #include "cli/output.h"
+#include "cli/progressline.h"
 #include "cli/replacing.h"
 #include "cli/saverun.h"
 #include "cli/suggestion.h"
@@ -149,6 +150,7 @@ void Options::print(Sheet sheet, bool isSearch) const
         const std::optional<int> width = terminalWidth();
         sheet = withWrappedNotes(width ? withWrappedCells(sheet, *width) : sheet, width.value_or(defaultTextWidth));
     }
+    const auto hidden = hideProgressLine();
     QTextStream out(saveRun == u"-" || page == u"-" ? stderr : stdout);
     if (isSearch)
         printSearch(sheet, format, out);

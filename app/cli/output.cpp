@@ -1,5 +1,6 @@
 #include "cli/output.h"
 
+#include "cli/progressline.h"
 #include "cli/replacing.h"
 #include "export/sheet/sheet.h"
 #include "support/files/typedpath.h"
@@ -35,7 +36,14 @@ bool isReaderGone()
 
 void complain(const QString &line)
 {
+    const auto hidden = hideProgressLine();
     QTextStream(stderr) << "retrylab: " << printableText(line) << '\n';
+}
+
+void printText(const QString &text)
+{
+    const auto hidden = hideProgressLine();
+    QTextStream(stdout) << text;
 }
 
 ExitCode usageError(const QString &line)
@@ -74,6 +82,7 @@ Result<> writeOutput(const QString &typedPath, const QByteArray &bytes, bool for
 #ifdef Q_OS_WIN
     _setmode(_fileno(stdout), _O_BINARY);
 #endif
+    const auto hidden = hideProgressLine();
     std::fwrite(bytes.constData(), 1, std::size_t(bytes.size()), stdout); // flushOutput() reports a failure.
     return Done{};
 }

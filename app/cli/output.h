@@ -10,6 +10,8 @@ namespace retrylab {
 
 /// Prints one line on standard error, after the program's name.
 void complain(const QString &line);
+/// Prints on standard output.
+void printText(const QString &text);
 /// These print the problem and return its exit code.
 ExitCode usageError(const QString &line);
 ExitCode runError(const Error &error);

@@ -1,13 +1,16 @@
 #include "cli/progressline.h"
 
 #include "export/sheet/sheet.h"
+#include "support/base/logging.h"
 #include "support/i18n/contexts.h"
 
-#include <QElapsedTimer>
 #include <QLocale>
 
 #include <algorithm>
+#include <condition_variable>
 #include <cstdio>
+#include <system_error>
+#include <utility>
 
 #ifdef Q_OS_WIN
 #include <io.h>
@@ -17,40 +20,78 @@
 
 namespace retrylab {
 
-ProgressLine::ProgressLine()
+namespace {
+
+bool isErrorOutputTerminal()
+{
 #ifdef Q_OS_WIN
-    : m_isTerminal(_isatty(_fileno(stderr)))
+    return _isatty(_fileno(stderr));
 #else
-    : m_isTerminal(isatty(STDERR_FILENO))
+    return isatty(STDERR_FILENO);
 #endif
-{
 }
 
-ProgressLine::~ProgressLine()
+struct TerminalLine
 {
-    clear();
+    std::mutex mutex;
+    const bool isTerminal = isErrorOutputTerminal();
+    QString progress, time;
+    int width = 0; ///< Of what the terminal shows.
+
+    void draw(const QString &text)
+    {
+        if (!isTerminal || (text.isEmpty() && width == 0))
+            return;
+        const int previous = std::exchange(width, displayWidth(text));
+        QTextStream(stderr) << '\r' << text << QString(std::max(0, previous - width), u' ') << (text.isEmpty() ? "\r" : "");
+    }
+    void set(QString &part, const QString &text)
+    {
+        const std::lock_guard lock(mutex);
+        part = text;
+        draw(progress.isEmpty() || time.isEmpty() ? progress + time : progress + QStringLiteral("; ") + time);
+    }
+};
+
+TerminalLine &terminalLine()
+{
+    static TerminalLine line;
+    return line;
 }
 
-void ProgressLine::clear()
+void countSeconds(const std::stop_token &stop)
 {
-    m_clock.stop();
-    if (m_width > 0)
-        write({});
+    std::mutex mutex;
+    std::unique_lock lock(mutex);
+    std::condition_variable_any timer;
+    const auto isStopped = [&stop] { return stop.stop_requested(); };
+    for (int seconds = 1; !timer.wait_for(lock, stop, std::chrono::seconds(1), isStopped); ++seconds)
+        terminalLine().set(terminalLine().time, CommandLineText::tr("running for %1 s").arg(seconds));
+    terminalLine().set(terminalLine().time, {});
+}
+
+} // namespace
+
+ProgressClock::ProgressClock()
+{
+    try {
+        if (terminalLine().isTerminal)
+            m_thread = std::jthread(countSeconds);
+    } catch (const std::system_error &error) {
+        qCDebug(workerLog) << "cannot start a thread:" << error.what();
+    }
+}
+
+std::unique_lock<std::mutex> hideProgressLine()
+{
+    std::unique_lock lock(terminalLine().mutex);
+    terminalLine().draw({});
+    return lock;
 }
 
 void ProgressLine::showSettings(int done, int total)
 {
     write(CommandLineText::tr("settings measured: %1 of %2").arg(done).arg(total));
-}
-
-void ProgressLine::showElapsedTime()
-{
-    QElapsedTimer elapsed;
-    elapsed.start();
-    const auto update = [this, elapsed] { write(CommandLineText::tr("running for %1 s").arg((elapsed.elapsed() + 500) / 1000)); };
-    update();
-    QObject::connect(&m_clock, &QTimer::timeout, &m_clock, update);
-    m_clock.start(1000);
 }
 
 void ProgressLine::show(int runs, int open, int part, int parts)
@@ -62,11 +103,7 @@ void ProgressLine::show(int runs, int open, int part, int parts)
 
 void ProgressLine::write(const QString &text)
 {
-    if (!m_isTerminal)
-        return;
-    const int width = displayWidth(text);
-    QTextStream(stderr) << '\r' << text << QString(std::max(0, m_width - width), u' ') << (text.isEmpty() ? "\r" : "");
-    m_width = width;
+    terminalLine().set(terminalLine().progress, text);
 }
 
 } // namespace retrylab

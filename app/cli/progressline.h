@@ -1,30 +1,40 @@
 #pragma once
 
 #include <QString>
-#include <QTimer>
+
+#include <mutex>
+#include <thread>
 
 namespace retrylab {
 
-/// One line on standard error that tells how far a search is, and goes when this object does. Where that is no terminal,
-/// nothing is written.
+/// The text of the process's one line on standard error, until this object is destroyed. Nothing is written unless that is a
+/// terminal. Thread-safe.
 class ProgressLine
 {
 public:
-    ProgressLine();
-    ~ProgressLine();
+    ProgressLine() = default;
+    ~ProgressLine() { clear(); }
+    Q_DISABLE_COPY_MOVE(ProgressLine)
+
     /// open: known and not yet tried; more may be found. part: of so many parts, when there are several.
     void show(int runs, int open, int part = 0, int parts = 0);
     /// For the table of journal modes and synchronous levels.
     void showSettings(int done, int total);
-    /// For work that does not report its progress: counts seconds while an event loop runs.
-    void showElapsedTime();
     void write(const QString &text);
-    void clear();
+    void clear() { write({}); }
+};
+
+/// While it exists, the line also counts the seconds, so that no command looks stuck.
+class ProgressClock
+{
+public:
+    ProgressClock();
 
 private:
-    QTimer m_clock;
-    bool m_isTerminal;
-    int m_width = 0; ///< Of what stands there.
+    std::jthread m_thread;
 };
+
+/// Erases the line, and keeps it away for as long as the lock is held. Take it before printing anything else.
+[[nodiscard]] std::unique_lock<std::mutex> hideProgressLine();
 
 } // namespace retrylab

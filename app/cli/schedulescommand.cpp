@@ -22,8 +22,6 @@ constexpr qsizetype kLongestStory = 1000; ///< Events. Nobody reads more.
 /// Runs to the end on a new file of this name.
 Result<Recording> runOnce(const Experiment &experiment, const QString &folder, WorkerPool &pool)
 {
-    ProgressLine progress;
-    progress.showElapsedTime();
     const auto runs = runBatch({Case{QStringLiteral("race"), experiment}}, folder, pool);
     if (!runs)
         return runs.error();

@@ -167,8 +167,6 @@ Result<Drawn> runSchedules(const Design &design)
 {
     Experiment experiment;
     experiment.design = design;
-    ProgressLine progress;
-    progress.showElapsedTime();
     const auto found = findRaceEndings(experiment);
     if (!found)
         return found.error();

@@ -2,6 +2,7 @@
 
 #include "cli/options.h"
 #include "cli/output.h"
+#include "cli/progressline.h"
 #include "cli/replacing.h"
 #include "cli/saverun.h"
 #include "export/lecture/chapterlecture.h"
@@ -105,6 +106,7 @@ public:
     {
         for (const Result<QByteArray> &file : pngFiles(std::exchange(m_queuedFigures, {}), m_scale))
             add(m_queuedPaths.takeFirst(), file);
+        m_progress.write(CommandLineText::tr("figures drawn: %1").arg(m_set.files.size()));
     }
 
     QList<Error> errors() const
@@ -135,6 +137,7 @@ private:
     int m_scale;
     QStringList m_queuedPaths;
     QList<Figure> m_queuedFigures;
+    ProgressLine m_progress;
     FileSet m_set;
     QStringList m_missingCharacters;
     QList<Error> m_errors;

@@ -2,6 +2,7 @@
 
 #include "export/runfile/guaranteestore.h"
 #include "guarantees/checkrunner.h"
+#include "support/base/parallel.h"
 #include "support/platform/priority.h"
 
 #include <utility>
@@ -35,16 +36,18 @@ void markUndecidedCells(GuaranteeTable &table, const Error &error)
 } // namespace
 
 GuaranteeSource::GuaranteeSource(const QString &workerProgram, QObject *parent)
-    : QObject(parent), m_workerProgram(workerProgram), m_failure([this] { advance(); }),
-      m_runner(workerProgram, [this](const Error &error) { finish(error); })
+    : QObject(parent), m_workerProgram(workerProgram), m_failure([this] { advance(); }), m_slots(parallelThreadCount())
 {
+    for (Slot &slot : m_slots)
+        slot.runner = std::make_unique<ScratchRunner>(workerProgram, [this, &slot](const Error &error) { finish(slot, error); });
     allGuaranteeSources() << this;
 }
 
 GuaranteeSource::~GuaranteeSource()
 {
     allGuaranteeSources().removeOne(this);
-    releaseCheck();
+    for (Slot &slot : m_slots)
+        releaseCheck(slot);
 }
 
 void GuaranteeSource::setTable(const GuaranteeTable &pending)
@@ -64,22 +67,22 @@ void GuaranteeSource::setActive(bool active)
     m_failure.clear();
     m_needsLoading = true;
     if (active)
-        advance();
-    else
-        stop();
+        return advance();
+    m_isSearching = false;
+    for (Slot &slot : m_slots)
+        stop(slot);
 }
 
-void GuaranteeSource::stop()
+void GuaranteeSource::stop(Slot &slot)
 {
-    m_isSearching = false;
-    releaseCheck();
-    m_runner.stop();
+    releaseCheck(slot);
+    slot.runner->stop();
 }
 
 /// The other sources may be waiting for its result, or else have to run it themselves.
-void GuaranteeSource::releaseCheck()
+void GuaranteeSource::releaseCheck(Slot &slot)
 {
-    if (!std::exchange(m_running, std::nullopt))
+    if (!std::exchange(slot.running, std::nullopt))
         return;
     for (GuaranteeSource *other : std::as_const(allGuaranteeSources())) {
         if (other != this && other->m_isSearching)
@@ -96,12 +99,15 @@ void GuaranteeSource::advance()
         missing = first;
     if (const auto &error = m_failure.error())
         markUndecidedCells(m_table, *error);
-    const bool isNeeded = !missing.isEmpty() && !m_failure.error() && m_isActive;
-    if (!isNeeded || (m_running && !missing.contains(*m_running)))
-        stop();
-    m_isSearching = isNeeded;
-    if (isNeeded && !m_isLoading && !m_running)
-        m_needsLoading ? load() : runNext(missing);
+    m_isSearching = !missing.isEmpty() && !m_failure.error() && m_isActive;
+    if (m_isSearching && m_needsLoading && !m_isLoading)
+        load();
+    for (Slot &slot : m_slots) {
+        if (!m_isSearching || (slot.running && !missing.contains(*slot.running)))
+            stop(slot);
+        if (m_isSearching && !m_isLoading && !slot.running)
+            runNext(slot, missing);
+    }
     Q_EMIT changed();
 }
 
@@ -121,39 +127,44 @@ void GuaranteeSource::load()
     });
 }
 
-/// If other sources are running all of them, it waits for their results.
-void GuaranteeSource::runNext(const QList<GuaranteeCheck> &missing)
+bool GuaranteeSource::isRunning(const GuaranteeCheck &check) const
+{
+    return std::ranges::any_of(m_slots, [&check](const Slot &slot) { return slot.running == check; });
+}
+
+/// If other slots are running all of them, it waits for their results.
+void GuaranteeSource::runNext(Slot &slot, const QList<GuaranteeCheck> &missing)
 {
     const auto free = std::ranges::find_if(missing, [](const GuaranteeCheck &check) {
         return std::ranges::none_of(allGuaranteeSources(),
-                                    [&check](const GuaranteeSource *other) { return other->m_running == check; });
+                                    [&check](const GuaranteeSource *source) { return source->isRunning(check); });
     });
     if (free != missing.end())
-        run(*free);
+        run(slot, *free);
 }
 
-void GuaranteeSource::run(const GuaranteeCheck &check)
+void GuaranteeSource::run(Slot &slot, const GuaranteeCheck &check)
 {
-    m_running = check;
-    m_runner.start([this, check, program = m_workerProgram](const QString &folder, WorkerPool &pool,
+    slot.running = check;
+    slot.runner->start([this, &slot, check, program = m_workerProgram](const QString &folder, WorkerPool &pool,
                                                             const BackgroundTask::Context &context) {
         lowerThreadPriority();
-        const auto deliver = [this, context, check, program](const Result<GuaranteeCheckResult> &result) {
+        const auto deliver = [this, &slot, context, check, program](const Result<GuaranteeCheckResult> &result) {
             if (result)
                 GuaranteeStore::ofUser(program).save(check, *result);
-            context.post([this, result] { finish(result); });
+            context.post([this, &slot, result] { finish(slot, result); });
         };
         return std::make_shared<GuaranteeCheckRunner>(check, folder, pool, deliver);
     });
 }
 
-void GuaranteeSource::finish(const Result<GuaranteeCheckResult> &result)
+void GuaranteeSource::finish(Slot &slot, const Result<GuaranteeCheckResult> &result)
 {
     if (!result)
         m_failure.report(result.error());
-    else if (m_running)
-        sharedGuaranteeCache().insert(*m_running, *result);
-    releaseCheck();
+    else if (slot.running)
+        sharedGuaranteeCache().insert(*slot.running, *result);
+    releaseCheck(slot);
     m_needsLoading = true; // The result may call for further checks that are stored already.
     advance();
 }

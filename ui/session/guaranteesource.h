@@ -4,9 +4,11 @@
 #include "session/failedwork.h"
 #include "session/scratchrunner.h"
 
+#include <vector>
+
 namespace retrylab {
 
-/// Fills a table of guarantees in the background, one check at a time. It has no process or file while it is idle.
+/// Fills a table of guarantees in the background, one check for each core. It has no process or file while it is idle.
 ///
 /// It first loads the results in the user's cache folder. All sources share their results and never run the same check at once,
 /// so they must live in the GUI thread.
@@ -33,21 +35,27 @@ Q_SIGNALS:
     void changed();
 
 private:
+    struct Slot
+    {
+        std::optional<GuaranteeCheck> running;
+        std::unique_ptr<ScratchRunner> runner;
+    };
+
     void advance();
-    void stop();
-    void releaseCheck();
+    void stop(Slot &slot);
+    void releaseCheck(Slot &slot);
     void load();
-    void runNext(const QList<GuaranteeCheck> &missing);
-    void run(const GuaranteeCheck &check);
-    void finish(const Result<GuaranteeCheckResult> &result);
+    bool isRunning(const GuaranteeCheck &check) const;
+    void runNext(Slot &slot, const QList<GuaranteeCheck> &missing);
+    void run(Slot &slot, const GuaranteeCheck &check);
+    void finish(Slot &slot, const Result<GuaranteeCheckResult> &result);
 
     QString m_workerProgram, m_urgentDesign;
     GuaranteeTable m_table;
-    std::optional<GuaranteeCheck> m_running;
     FailedWork m_failure; ///< Stops the search until it is retried, the table changes or the source is activated again.
     bool m_isActive = false, m_isSearching = false;
     bool m_needsLoading = true, m_isLoading = false;
-    ScratchRunner m_runner;
+    std::vector<Slot> m_slots;
 };
 
 } // namespace retrylab

@@ -164,11 +164,8 @@ void LectureMenu::exportAs(const QString &kind, const QString &preset)
         const QString text = kind == u"worksheet" ? tr("Exported to %1. The answer key is beside it.") : tr("Exported to %1");
         Q_EMIT m_files.hintWanted(text.arg(shown));
     };
-    const auto *exporter = LectureExporter::start(*this, parentWidget(), {runs, kind, path, m_files.lecture().path(), preset},
-                                                  report);
-    m_files.trackExport(*exporter);
-    connect(exporter, &LectureExporter::cancelled, this,
-            [this] { Q_EMIT m_files.hintWanted(tr("The export was cancelled. No file was changed.")); });
+    m_files.trackExport(
+        *LectureExporter::start(*this, parentWidget(), {runs, kind, path, m_files.lecture().path(), preset}, report));
 }
 
 } // namespace retrylab

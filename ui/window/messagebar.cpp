@@ -9,6 +9,7 @@
 #include <QEvent>
 #include <QHBoxLayout>
 #include <QLabel>
+#include <QProgressBar>
 #include <QPushButton>
 #include <QScrollArea>
 #include <QTimer>
@@ -39,8 +40,8 @@ public:
 } // namespace
 
 MessageBar::MessageBar(QWidget *parent)
-    : Banner(parent), m_text(new QLabel), m_area(new MessageArea), m_retry(new QPushButton), m_close(new QToolButton),
-      m_hintTimer(new QTimer(this))
+    : Banner(parent), m_text(new QLabel), m_area(new MessageArea), m_retry(new QPushButton), m_busy(new QProgressBar),
+      m_cancel(new QPushButton), m_close(new QToolButton), m_hintTimer(new QTimer(this))
 {
     setObjectName(QStringLiteral("messageBar"));
     m_text->setTextFormat(Qt::PlainText); // Paths and SQLite's messages are not markup.
@@ -57,7 +58,12 @@ MessageBar::MessageBar(QWidget *parent)
     layout->setContentsMargins(10, 4, 4, 4);
     layout->addWidget(m_area, 1);
     layout->addWidget(m_retry);
+    layout->addWidget(m_busy);
+    layout->addWidget(m_cancel);
     layout->addWidget(m_close);
+    m_busy->setRange(0, 0);
+    m_cancel->setObjectName(QStringLiteral("cancelExport"));
+    connect(m_cancel, &QPushButton::clicked, this, &MessageBar::exportCancelled);
     FailedWorkList &failedWork = FailedWorkList::instance();
     m_retry->setObjectName(QStringLiteral("retryFailedWork"));
     connect(m_retry, &QPushButton::clicked, &failedWork, &FailedWorkList::retryAll);
@@ -194,6 +200,10 @@ void MessageBar::retranslate()
         lines.append(m_hint);
     if (m_isExporting)
         lines.append(tr("Exporting…"));
+    m_busy->setVisible(m_isExporting);
+    m_busy->setAccessibleName(tr("Exporting…"));
+    m_cancel->setVisible(m_isExporting);
+    m_cancel->setText(tr("Cancel"));
     m_text->setText(lines.join(u'\n'));
     m_area->updateGeometry();
     m_close->setToolTip(tr("Close this message"));

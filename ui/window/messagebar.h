@@ -8,6 +8,7 @@
 #include <optional>
 
 class QLabel;
+class QProgressBar;
 class QPushButton;
 class QScrollArea;
 class QTimer;
@@ -38,6 +39,9 @@ public:
     /// For a bar that covers part of the page: a hint then disappears after some seconds.
     void setHintsExpire(bool expire) { m_hintsExpire = expire; }
 
+Q_SIGNALS:
+    void exportCancelled();
+
 protected:
     void changeEvent(QEvent *event) override;
     bool eventFilter(QObject *watched, QEvent *event) override;
@@ -53,6 +57,8 @@ private:
     QLabel *m_text;
     QScrollArea *m_area;
     QPushButton *m_retry;
+    QProgressBar *m_busy;
+    QPushButton *m_cancel;
     QToolButton *m_close;
     QTimer *m_hintTimer;
     bool m_hintsExpire = false;

@@ -39,13 +39,23 @@ std::optional<qint64> numberOrNull(const QSqlQuery &row, int column)
     return row.isNull(column) ? std::nullopt : std::optional(row.value(column).toLongLong());
 }
 
+/// Continues a SELECT statement. With OR instead, SQLite would go through the whole table.
+QString alsoSelected(const QString &select, const QList<qint64> &keys)
+{
+    QStringList numbers;
+    for (const qint64 key : keys)
+        numbers << QString::number(key);
+    return keys.isEmpty() ? QString() : QStringLiteral(" UNION %1IN (%2)").arg(select, numbers.join(u','));
+}
+
 /// The first of the columns is the key.
 QString selection(const QString &table, const QString &columns, const LabFile::After &after, qint64 /*rowCount*/)
 {
+    const QString select = QStringLiteral("SELECT %1 FROM %2 WHERE %3 ").arg(columns, table, columns.section(u',', 0, 0));
     const QString isNewOrSent = QStringLiteral(" AND (id > %1 OR sent_at IS NOT NULL)").arg(after.key);
-    return QStringLiteral("SELECT %1 FROM %2 WHERE %3 > %4%5 ORDER BY %3 LIMIT %6")
-        .arg(columns, table, columns.section(u',', 0, 0), QString::number(after.sentAfter.value_or(after.key)),
-             after.sentAfter ? isNewOrSent : QString(), QString::number(after.limit));
+    return QStringLiteral("%1> %2%3%4 ORDER BY 1 LIMIT %5")
+        .arg(select, QString::number(after.sentAfter.value_or(after.key)), after.sentAfter ? isNewOrSent : QString(),
+             alsoSelected(select, after.also), QString::number(after.limit + after.also.size()));
 }
 
 QString selection(const QString &table, const QString &columns, const LabFile::Wanted &wanted, qint64 rowCount)
@@ -55,15 +65,9 @@ QString selection(const QString &table, const QString &columns, const LabFile::W
     const QString key = columns.section(u',', 0, 0);
     const QString select = QStringLiteral("SELECT %1 FROM %2 WHERE %3 ").arg(columns, table, key);
     // With fewer rows than are wanted there is no such key, and all are read.
-    QString sql = select + QStringLiteral(">= MIN(%1, IFNULL((SELECT %2 FROM %3 ORDER BY %2 DESC LIMIT 1 OFFSET %4), %5))")
+    const QString sql = select + QStringLiteral(">= MIN(%1, IFNULL((SELECT %2 FROM %3 ORDER BY %2 DESC LIMIT 1 OFFSET %4), %5))")
                                .arg(wanted.from).arg(key, table).arg(wanted.last - 1).arg(std::numeric_limits<qint64>::min());
-    if (!wanted.also.isEmpty()) { // With OR, SQLite would go through the whole table.
-        QStringList keys;
-        for (qint64 one : wanted.also)
-            keys << QString::number(one);
-        sql += QStringLiteral(" UNION ") + select + QStringLiteral("IN (%1)").arg(keys.join(u','));
-    }
-    return sql + QStringLiteral(" ORDER BY 1");
+    return sql + alsoSelected(select, wanted.also) + QStringLiteral(" ORDER BY 1");
 }
 
 template<typename Row>

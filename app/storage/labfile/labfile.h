@@ -66,6 +66,7 @@ public:
         qint64 key = 0;
         qsizetype limit = 0;
         std::optional<qint64> sentAfter = std::nullopt; ///< For the outbox: also the sent messages after this earlier key.
+        QList<qint64> also = {};                        ///< Earlier rows to read again. They do not count towards the limit.
     };
     /// In one read transaction too.
     Result<Tables> readAfter(const After &jobs, const After &records, const After &messages) const;

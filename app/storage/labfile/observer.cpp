@@ -37,6 +37,37 @@ void compare(const QList<Row> &before, const QList<Row> &after, QList<Row> &adde
     }
 }
 
+/// Removes the rows up to this key from the front of the list, and returns them.
+template<typename Row>
+QList<Row> takeUpTo(QList<Row> &rows, qint64 key)
+{
+    const auto end = std::ranges::upper_bound(rows, key, {}, [](const Row &row) { return keyOf(row); });
+    const QList<Row> taken(rows.begin(), end);
+    rows.remove(0, taken.size());
+    return taken;
+}
+
+/// The first row whose key is not smaller.
+template<typename Row>
+auto rowAt(QList<Row> &rows, qint64 key)
+{
+    return std::ranges::lower_bound(rows, key, {}, [](const Row &row) { return keyOf(row); });
+}
+
+/// Every row that was read again must be among those seen.
+template<typename Row>
+void update(QList<Row> &seen, const QList<Row> &readAgain, const QList<Row> &newRows, QList<Row> &added, QList<qint64> &removed)
+{
+    for (const Row &row : readAgain) {
+        if (std::exchange(*rowAt(seen, keyOf(row)), row) != row) {
+            removed += keyOf(row);
+            added += row;
+        }
+    }
+    added += newRows;
+    seen += newRows;
+}
+
 } // namespace
 
 bool Observer::Window::holds(qint64 key) const
@@ -140,12 +171,10 @@ Result<TableChanges> Observer::readChanges(Carry carry)
     // The version is taken before the rows: a commit in between is seen again by the next look, never missed.
     m_version = *version;
     m_written = lastWriting(m_file->path());
-    // Carrying many rows, look for new ones only; with few, reading all is as fast and sees every change. A record in
-    // progress is one that will change where it stands.
-    const bool allFinished = std::all_of(m_seen.records.cbegin(), m_seen.records.cend(),
-                                         [](const RecordRow &record) { return record.result.has_value(); });
+    // With few jobs, reading everything is as fast and sees every change. A value that is set in place has one job for each client.
+    constexpr qsizetype kFewJobs = 250;
     m_newOnly = false;
-    if (!first && !pauses && allFinished && m_seen.jobs.size() + m_seen.records.size() + m_seen.outbox.size() > 500) {
+    if (!first && !pauses && m_seen.jobs.size() > kFewJobs) {
         const auto complete = lookAtNewRows(changes, carry);
         if (!complete)
             return complete.error();
@@ -189,42 +218,34 @@ Result<bool> Observer::lookAtNewRows(TableChanges &changes, Carry &carry)
     const auto isSent = [](const OutboxRow &row) { return row.sentAt.has_value(); };
     const qsizetype settled = std::ranges::find_if_not(std::as_const(m_seen.outbox), isSent) - m_seen.outbox.cbegin();
     const auto last = [](const auto &rows, qsizetype count) { return count == 0 ? 0 : keyOf(rows[count - 1]); };
-    const qint64 lastMessage = last(m_seen.outbox, m_seen.outbox.size());
-    const auto fresh = m_file->readAfter({last(m_seen.jobs, m_seen.jobs.size()), rowLimit},
-                                         {last(m_seen.records, m_seen.records.size()), rowLimit},
-                                         {lastMessage, m_seen.outbox.size() - settled + rowLimit, last(m_seen.outbox, settled)});
+    const qint64 lastRecord = last(m_seen.records, m_seen.records.size()), lastMessage = last(m_seen.outbox, m_seen.outbox.size());
+    QList<qint64> inProgress; // Workers update no other record.
+    for (const RecordRow &record : std::as_const(m_seen.records)) {
+        if (!record.result)
+            inProgress << record.rowid;
+    }
+    auto fresh = m_file->readAfter({last(m_seen.jobs, m_seen.jobs.size()), rowLimit}, {lastRecord, rowLimit, {}, inProgress},
+                                   {lastMessage, m_seen.outbox.size() - settled + rowLimit, last(m_seen.outbox, settled)});
     if (!fresh)
         return fresh.error();
     if (fresh->damage.any())
         return false;
-    const qsizetype reread = std::ranges::upper_bound(fresh->outbox, lastMessage, {}, &OutboxRow::id) - fresh->outbox.cbegin();
-    const QList<OutboxRow> newMessages = fresh->outbox.mid(reread);
-    if (std::max({fresh->jobs.size(), fresh->records.size(), newMessages.size()}) >= rowLimit)
+    const QList<RecordRow> reserved = takeUpTo(fresh->records, lastRecord);
+    const QList<OutboxRow> sent = takeUpTo(fresh->outbox, lastMessage);
+    if (std::max({fresh->jobs.size(), fresh->records.size(), fresh->outbox.size()}) >= rowLimit)
         carry = Carry::Last;
     // Fewer rows than expected: some were deleted, and ids may have been given out again.
     if (fresh->counts.jobs != m_seen.counts.jobs + fresh->jobs.size()
-        || fresh->counts.records != m_seen.counts.records + fresh->records.size()
-        || fresh->messages != m_seen.messages + newMessages.size() || newMessages.size() > rowLimit)
+        || fresh->counts.records != m_seen.counts.records + fresh->records.size() || reserved.size() != inProgress.size()
+        || fresh->messages != m_seen.messages + fresh->outbox.size() || fresh->outbox.size() > rowLimit)
         return false;
-    const auto seenAt = [this](const OutboxRow &row) { return std::ranges::lower_bound(m_seen.outbox, row.id, {}, &OutboxRow::id); };
-    const QList<OutboxRow> sent = fresh->outbox.first(reread);
-    if (std::ranges::any_of(sent, [&](const OutboxRow &row) { return seenAt(row)->id != row.id; }))
+    if (std::ranges::any_of(sent, [this](const OutboxRow &row) { return rowAt(m_seen.outbox, row.id)->id != row.id; }))
         return false;
-    for (const OutboxRow &row : sent) {
-        if (std::exchange(*seenAt(row), row) != row) {
-            changes.outboxRemoved += row.id;
-            changes.outboxAdded += row;
-        }
-    }
-    changes.jobsAdded = fresh->jobs;
-    changes.recordsAdded = fresh->records;
-    changes.outboxAdded += newMessages;
-    changes.counts = fresh->counts;
-    m_seen.outbox += newMessages;
+    update(m_seen.jobs, {}, fresh->jobs, changes.jobsAdded, changes.jobsRemoved);
+    update(m_seen.records, reserved, fresh->records, changes.recordsAdded, changes.recordsRemoved);
+    update(m_seen.outbox, sent, fresh->outbox, changes.outboxAdded, changes.outboxRemoved);
+    changes.counts = m_seen.counts = fresh->counts;
     m_seen.messages = fresh->messages;
-    m_seen.jobs += fresh->jobs;
-    m_seen.records += fresh->records;
-    m_seen.counts = fresh->counts;
     return true;
 }
 

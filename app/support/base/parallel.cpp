@@ -6,6 +6,8 @@
 
 #include <algorithm>
 #include <atomic>
+#include <map>
+#include <mutex>
 #include <system_error>
 #include <thread>
 #include <vector>
@@ -30,13 +32,28 @@ void runOnThreads(int count, const std::function<void(int)> &work)
     work(0);
 }
 
-void forEachInParallel(qsizetype count, const std::function<void(qsizetype)> &work)
+void forEachInParallel(qsizetype count, const std::function<void(qsizetype)> &work, int threads)
 {
     std::atomic<qsizetype> next = 0;
-    runOnThreads(int(std::min<qsizetype>(count, parallelThreadCount())), [&](int) {
+    runOnThreads(int(std::min<qsizetype>(count, threads)), [&](int) {
         for (qsizetype index = next++; index < count; index = next++)
             work(index);
     });
+}
+
+void runAndReportInOrder(qsizetype count, const std::function<std::function<void()>(qsizetype)> &work, int threads)
+{
+    std::mutex mutex;
+    std::map<qsizetype, std::function<void()>> waiting;
+    qsizetype next = 0;
+    const auto runAndReport = [&](qsizetype index) {
+        std::function<void()> report = work(index);
+        const std::lock_guard lock(mutex);
+        waiting.emplace(index, std::move(report));
+        for (; waiting.contains(next); ++next)
+            waiting.extract(next).mapped()();
+    };
+    forEachInParallel(count, runAndReport, threads);
 }
 
 } // namespace retrylab

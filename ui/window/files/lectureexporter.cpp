@@ -130,12 +130,25 @@ LectureExporter *LectureExporter::start(QObject &owner, QWidget *window, const J
     BackgroundTask::run(
         *exporter, [folder = exporter->m_folder, job] { return prepareExport(job, *folder); },
         [exporter](const Result<> &prepared) {
+            if (!exporter->m_canCancel) // It has been cancelled.
+                return;
             if (prepared)
                 exporter->runCommand();
             else
                 exporter->finish(prepared.error());
         });
     return exporter;
+}
+
+void LectureExporter::cancel()
+{
+    if (!std::exchange(m_canCancel, false))
+        return;
+    m_process.disconnect(this);
+    setParent(nullptr);
+    Q_EMIT ended();
+    Q_EMIT cancelled();
+    deleteLater();
 }
 
 void LectureExporter::runCommand()
@@ -165,6 +178,7 @@ void LectureExporter::runCommand()
 
 void LectureExporter::publish(const Consent &consent)
 {
+    m_canCancel = false;
     BackgroundTask::run(
         *this, [job = m_job, folder = m_folder, consent] { return publishExport(job, folder->filePath(kExportOutput), consent); },
         [this](const PublishOutcome &outcome) {
@@ -181,16 +195,15 @@ void LectureExporter::ask(const QStringList &replaced, const QStringList &stale)
     connect(question, &QDialog::finished, this, [this, question, replaced, stale] {
         if (question->isConfirmed())
             return publish({replaced + stale, question->removesStaleFigures() ? stale : QStringList()});
-        setParent(nullptr);
-        Q_EMIT ended();
-        Q_EMIT cancelled();
-        deleteLater();
+        m_canCancel = true;
+        cancel();
     });
     question->open();
 }
 
 void LectureExporter::finish(const Result<QDateTime> &result)
 {
+    m_canCancel = false;
     setParent(nullptr);
     m_folder.reset();
     Q_EMIT ended();

@@ -41,6 +41,8 @@ public:
     /// `done` is not called if the user cancels, or once `owner` is gone.
     static LectureExporter *start(QObject &owner, QWidget *window, const Job &job, Written done);
     ~LectureExporter() override;
+    /// Does nothing once the files are being written.
+    void cancel();
 
 Q_SIGNALS:
     /// Comes first, however the export ends.
@@ -58,6 +60,7 @@ private:
     QWidget *m_window;
     Job m_job;
     Written m_done;
+    bool m_canCancel = true;
     BoundProcess m_process;
     std::shared_ptr<ScratchFolder> m_folder = std::make_shared<ScratchFolder>(); ///< Holds the command's input and output.
 };

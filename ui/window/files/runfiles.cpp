@@ -23,6 +23,11 @@ Result<QDateTime> modifiedAfter(const Result<> &written, const QString &path)
     return QFileInfo(path).lastModified();
 }
 
+Error cancellation()
+{
+    return badArgument(RunFiles::tr("The export was cancelled. No file was changed."));
+}
+
 } // namespace
 
 RunFiles::RunFiles(QWidget *window, LectureDocument &lecture, std::function<QList<SavedRun>(bool)> shown)
@@ -149,7 +154,9 @@ void RunFiles::writePage(const QList<SavedRun> &runs, const QString &path, const
             Q_EMIT failed(saved.error());
         done(saved);
     };
-    trackExport(*LectureExporter::start(*this, m_window, {runs, QStringLiteral("page"), path}, report));
+    const auto *exporter = LectureExporter::start(*this, m_window, {runs, QStringLiteral("page"), path}, report);
+    trackExport(*exporter);
+    connect(exporter, &LectureExporter::cancelled, this, [done] { done(cancellation()); });
 }
 
 void RunFiles::trackExport(const LectureExporter &exporter)
@@ -157,6 +164,8 @@ void RunFiles::trackExport(const LectureExporter &exporter)
     ++m_exports;
     Q_EMIT exportingChanged(true);
     connect(&exporter, &LectureExporter::ended, this, [this] { Q_EMIT exportingChanged(--m_exports > 0); });
+    connect(&exporter, &LectureExporter::cancelled, this, [this] { Q_EMIT hintWanted(cancellation().text()); });
+    connect(this, &RunFiles::cancelWanted, &exporter, &LectureExporter::cancel);
 }
 
 } // namespace retrylab

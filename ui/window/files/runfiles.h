@@ -53,6 +53,8 @@ Q_SIGNALS:
     void runFileUsed(const QString &path);
     void hintWanted(const QString &hint);
     void exportingChanged(bool isExporting);
+    /// Cancels the exports that are under way.
+    void cancelWanted();
     void failed(const retrylab::Error &error);
 
 private:
