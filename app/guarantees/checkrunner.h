@@ -27,7 +27,7 @@ private:
 /// The functions are called from any thread, one at a time.
 struct GuaranteeObserver
 {
-    std::function<void(const GuaranteeTable &)> progress = {};                             ///< Before each check.
+    std::function<void(const GuaranteeTable &)> progress = {};                            ///< Before each check.
     std::function<void(const GuaranteeCheck &, const GuaranteeCheckResult &)> found = {}; ///< After each check.
 };
 

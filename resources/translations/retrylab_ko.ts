@@ -2187,6 +2187,10 @@
         <source>(jobs, records); journal %1, synchronous %2, SQLite %3. Nothing crashed.</source>
         <translation>(작업, 완료 기록). 저널 %1, synchronous %2, SQLite %3. 비정상 종료는 없었습니다.</translation>
     </message>
+    <message>
+        <source>figures drawn: %1</source>
+        <translation>그린 그림 %1개</translation>
+    </message>
 </context>
 <context>
     <name>CommitFrame</name>
@@ -16291,10 +16295,6 @@ MIT 라이선스로 배포합니다. Qt는 GNU LGPL 버전 3에 따라 사용합
         <translation>%1에 내보냈습니다</translation>
     </message>
     <message>
-        <source>The export was cancelled. No file was changed.</source>
-        <translation>내보내기를 취소했습니다. 바뀐 파일은 없습니다.</translation>
-    </message>
-    <message>
         <source>Figures for a printed column…</source>
         <translation>인쇄물 한 단 너비의 그림…</translation>
     </message>
@@ -17063,10 +17063,6 @@ any level</source>
 <context>
     <name>retrylab::MessageBar</name>
     <message>
-        <source>Exporting…</source>
-        <translation>내보내는 중…</translation>
-    </message>
-    <message>
         <source>Close this message</source>
         <translation>이 메시지 닫기</translation>
     </message>
@@ -17081,6 +17077,10 @@ any level</source>
     <message>
         <source>Repeat the tests that could not run</source>
         <translation>실행하지 못한 테스트를 다시 실행합니다</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>취소</translation>
     </message>
 </context>
 <context>
@@ -18784,6 +18784,22 @@ any level</source>
     <message>
         <source>Lectures and runs (*.retrylab *.html)</source>
         <translation>강의와 실행 기록 (*.retrylab *.html)</translation>
+    </message>
+    <message>
+        <source>Cancelled. No file was changed.</source>
+        <translation>취소했습니다. 바뀐 파일은 없습니다.</translation>
+    </message>
+    <message>
+        <source>Opening…</source>
+        <translation>여는 중…</translation>
+    </message>
+    <message>
+        <source>Saving…</source>
+        <translation>저장하는 중…</translation>
+    </message>
+    <message>
+        <source>Exporting…</source>
+        <translation>내보내는 중…</translation>
     </message>
 </context>
 <context>

@@ -3,11 +3,12 @@ add_executable(retrylab-bench-window bench_window.cpp)
 target_link_libraries(retrylab-bench-window PRIVATE retrylab-ui)
 add_dependencies(retrylab-bench-window retrylab retrylab-worker retrylab-window)
 
-foreach(page durability lecture)
-    add_executable(retrylab-bench-${page} bench_${page}.cpp)
-    target_link_libraries(retrylab-bench-${page} PRIVATE retrylab-ui)
-    add_dependencies(retrylab-bench-${page} retrylab-worker)
-endforeach()
+add_executable(retrylab-bench-pages bench_pages.cpp)
+target_link_libraries(retrylab-bench-pages PRIVATE retrylab-ui)
+add_dependencies(retrylab-bench-pages retrylab-worker)
+
+add_executable(retrylab-bench-empty emptywindow.cpp)
+target_link_libraries(retrylab-bench-empty PRIVATE Qt6::Widgets)
 
 # Not benchmarks: they record the README's animation and the pictures of the guides.
 add_executable(retrylab-traffic-frames trafficframes.cpp)
@@ -23,5 +24,5 @@ foreach(program retrylab-traffic-frames retrylab-guide-pictures)
 endforeach()
 target_compile_definitions(retrylab-guide-pictures PRIVATE RETRYLAB_SOURCE_DIR="${PROJECT_SOURCE_DIR}")
 
-add_custom_target(benches DEPENDS retrylab-bench-window retrylab-bench-durability retrylab-bench-lecture
+add_custom_target(benches DEPENDS retrylab-bench-window retrylab-bench-pages retrylab-bench-empty
     retrylab-traffic-frames retrylab-guide-pictures)

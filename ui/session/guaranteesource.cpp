@@ -147,7 +147,7 @@ void GuaranteeSource::run(Slot &slot, const GuaranteeCheck &check)
 {
     slot.running = check;
     slot.runner->start([this, &slot, check, program = m_workerProgram](const QString &folder, WorkerPool &pool,
-                                                            const BackgroundTask::Context &context) {
+                                                                       const BackgroundTask::Context &context) {
         lowerThreadPriority();
         const auto deliver = [this, &slot, context, check, program](const Result<GuaranteeCheckResult> &result) {
             if (result)

@@ -165,9 +165,10 @@ void MainWindow::connectRunFiles()
     connect(m_runFiles, &RunFiles::runFileUsed, m_files, &LabFiles::rememberLecture);
     connect(m_runFiles, &RunFiles::failed, m_messages, &MessageBar::show);
     connect(m_runFiles, &RunFiles::hintWanted, m_messages, &MessageBar::hint);
-    connect(m_runFiles, &RunFiles::exportingChanged, m_messages, &MessageBar::setExporting);
-    connect(m_messages, &MessageBar::exportCancelled, m_runFiles, &RunFiles::cancelWanted);
+    connect(m_runFiles, &RunFiles::activityChanged, m_messages, &MessageBar::setActivity);
+    connect(m_messages, &MessageBar::cancelClicked, m_runFiles, &RunFiles::cancelWanted);
     connect(m_runFiles, &RunFiles::failed, this, &MainWindow::openLabIfNone);
+    connect(m_runFiles, &RunFiles::cancelWanted, this, &MainWindow::openLabIfNone);
     connect(m_workflow.get(), &LectureWorkflow::projectorWanted, this, &MainWindow::setProjecting);
 }
 

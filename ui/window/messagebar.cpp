@@ -62,8 +62,8 @@ MessageBar::MessageBar(QWidget *parent)
     layout->addWidget(m_cancel);
     layout->addWidget(m_close);
     m_busy->setRange(0, 0);
-    m_cancel->setObjectName(QStringLiteral("cancelExport"));
-    connect(m_cancel, &QPushButton::clicked, this, &MessageBar::exportCancelled);
+    m_cancel->setObjectName(QStringLiteral("cancelActivity"));
+    connect(m_cancel, &QPushButton::clicked, this, &MessageBar::cancelClicked);
     FailedWorkList &failedWork = FailedWorkList::instance();
     m_retry->setObjectName(QStringLiteral("retryFailedWork"));
     connect(m_retry, &QPushButton::clicked, &failedWork, &FailedWorkList::retryAll);
@@ -76,7 +76,8 @@ MessageBar::MessageBar(QWidget *parent)
     m_close->setAutoRaise(true);
     connect(m_close, &QToolButton::clicked, this, [this] {
         m_lasting.clear();
-        m_isExporting = m_showsBackgroundError = false;
+        m_activity.clear();
+        m_showsBackgroundError = false;
         clear();
     });
     m_hintTimer->setSingleShot(true);
@@ -124,10 +125,10 @@ void MessageBar::notify(const QString &text)
     refresh();
 }
 
-void MessageBar::setExporting(bool isExporting)
+void MessageBar::setActivity(const QString &text)
 {
-    m_isExporting = isExporting;
-    isExporting ? hint({}) : refresh();
+    m_activity = text;
+    text.isEmpty() ? refresh() : hint({});
 }
 
 void MessageBar::clear()
@@ -150,7 +151,7 @@ void MessageBar::refresh()
 {
     const bool concernsLastAction = !m_errors.isEmpty() || !m_hint.isEmpty();
     concernsLastAction ? qApp->installEventFilter(this) : qApp->removeEventFilter(this);
-    if (!concernsLastAction && m_lasting.isEmpty() && !m_isExporting && !backgroundError())
+    if (!concernsLastAction && m_lasting.isEmpty() && m_activity.isEmpty() && !backgroundError())
         return hide();
     retranslate();
     Banner::show();
@@ -198,11 +199,11 @@ void MessageBar::retranslate()
     setAlarming(!lines.isEmpty());
     if (!m_hint.isEmpty())
         lines.append(m_hint);
-    if (m_isExporting)
-        lines.append(tr("Exporting…"));
-    m_busy->setVisible(m_isExporting);
-    m_busy->setAccessibleName(tr("Exporting…"));
-    m_cancel->setVisible(m_isExporting);
+    if (!m_activity.isEmpty())
+        lines.append(m_activity);
+    m_busy->setVisible(!m_activity.isEmpty());
+    m_busy->setAccessibleName(m_activity);
+    m_cancel->setVisible(!m_activity.isEmpty());
     m_cancel->setText(tr("Cancel"));
     m_text->setText(lines.join(u'\n'));
     m_area->updateGeometry();

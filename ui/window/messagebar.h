@@ -32,15 +32,15 @@ public:
     void hint(const QString &text);
     /// A hint that no action of the user has caused, and that therefore replaces no error.
     void notify(const QString &text);
-    /// Unlike a hint, this message stays while the user does something else.
-    void setExporting(bool isExporting);
+    /// Shows work under way, with a button to cancel it. Unlike a hint, it stays while the user does something else.
+    void setActivity(const QString &text);
     void clear();
     void clearHint();
     /// For a bar that covers part of the page: a hint then disappears after some seconds.
     void setHintsExpire(bool expire) { m_hintsExpire = expire; }
 
 Q_SIGNALS:
-    void exportCancelled();
+    void cancelClicked();
 
 protected:
     void changeEvent(QEvent *event) override;
@@ -53,7 +53,7 @@ private:
 
     QList<Error> m_lasting, m_errors;
     qsizetype m_seenErrors = 0; ///< So many at the start of m_errors.
-    QString m_hint;
+    QString m_hint, m_activity;
     QLabel *m_text;
     QScrollArea *m_area;
     QPushButton *m_retry;
@@ -62,7 +62,6 @@ private:
     QToolButton *m_close;
     QTimer *m_hintTimer;
     bool m_hintsExpire = false;
-    bool m_isExporting = false;
     bool m_showsBackgroundError = true;
 };
 

@@ -179,7 +179,8 @@ Result<ProgramEnd> PythonTracer::runToEnd()
     reportProgress({});
     const StepHooks *stepping = m_command.stepping;
     const QString pace = !stepping ? QString() : stepping->startsStepping ? u"step"_s : u"run"_s;
-    const QStringList settings{m_command.sandbox.workingDirectory(), m_command.folder, QString::number(m_command.failingStatement), pace,
+    const QStringList settings{m_command.sandbox.workingDirectory(), m_command.folder,
+                               QString::number(m_command.failingStatement), pace,
                                QString::number(stepping ? stepping->killLine : 0)};
     QByteArray request = clockOffset();
     for (const QString &text : settings + m_command.runnerRequest)

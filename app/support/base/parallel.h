@@ -17,6 +17,7 @@ void runOnThreads(int count, const std::function<void(int)> &work);
 void forEachInParallel(qsizetype count, const std::function<void(qsizetype)> &work, int threads = parallelThreadCount());
 
 /// Like forEachInParallel(). The functions that `work` returns are called in the order of the indices, one at a time.
-void runAndReportInOrder(qsizetype count, const std::function<std::function<void()>(qsizetype)> &work, int threads = parallelThreadCount());
+void runAndReportInOrder(qsizetype count, const std::function<std::function<void()>(qsizetype)> &work,
+                         int threads = parallelThreadCount());
 
 } // namespace retrylab

@@ -88,7 +88,6 @@ private Q_SLOTS:
         QTest::addColumn<QString>("progress");
         Sample sample = Sample::allBut({"powercut --table --states 1", "figure powercut-table -o -"});
         sample.newRow("check effect-only") << "runs: 3 of 3";
-        sample.newRow("run race") << "running for ";
         sample.newRow("powercut --transactions 1") << "cuts: ";
         sample.newRow("powercut --table --states 1") << "settings measured: 1 of 16";
         sample.newRow("figure powercut-table -o -") << "settings measured: 1 of 16";
@@ -104,6 +103,20 @@ private Q_SLOTS:
         QVERIFY(terminal.waitForFinished(waitLimitMs()));
         const QString said = QString::fromUtf8(terminal.readAllStandardOutput());
         QVERIFY2(said.contains('\r' + progress) && said.endsWith(" \r"), qPrintable(said));
+    }
+
+    /// The command waits for its design until the seconds have appeared.
+    SLOW void anyCommandCountsItsSecondsAndErasesThemBeforeItPrints()
+    {
+        QProcess terminal;
+        terminal.start("script", {"-qec", QCoreApplication::applicationDirPath() + "/retrylab guarantees -", "/dev/null"});
+        QByteArray said;
+        QTRY_VERIFY((said += terminal.readAll()).contains("\rrunning for 1 s"));
+        terminal.write("nonsense\n");
+        terminal.closeWriteChannel();
+        QVERIFY(terminal.waitForFinished(waitLimitMs()));
+        said += terminal.readAll();
+        QVERIFY2(said.contains("\r" + QByteArray(15, ' ') + "\rretrylab: "), said);
     }
 
     /// Where the output cannot be written, that is an error, whatever was printed.

@@ -95,6 +95,38 @@ private Q_SLOTS:
         QVERIFY(m_shownJobs.contains(limit + 110));
     }
 
+    void changesInPlaceAreSeenWithoutReadingEveryRow()
+    {
+        execute("INSERT INTO requests SELECT 's', id, 'p', IIF(id IN (1, 700, 900), NULL, id), 0 FROM jobs");
+        look();
+        execute("UPDATE requests SET result = 7 WHERE rowid = 1");
+        execute("UPDATE requests SET stored_at = 5 WHERE rowid = 900");
+        execute("INSERT INTO requests VALUES('s', 'new', 'p', NULL, 0)");
+        int rowsRead = 0;
+        const auto countRow = [](unsigned, void *count, void *, void *) { return ++*static_cast<int *>(count) * 0; };
+        sqlite3_trace_v2(handleOf(m_observer->file().database()), SQLITE_TRACE_ROW, countRow, &rowsRead);
+        const auto changes = m_observer->look();
+        sqlite3_trace_v2(handleOf(m_observer->file().database()), 0, nullptr, nullptr);
+        QCOMPARE(changes->recordsRemoved, QList<qint64>({1, 900}));
+        QCOMPARE(
+            changes->recordsAdded,
+            QList<RecordRow>({{1, "s", "1", "p", 7, 0}, {900, "s", "900", "p", {}, 5}, {limit + 1, "s", "new", "p", {}, 0}}));
+        QVERIFY2(rowsRead < 20, qPrintable(QString::number(rowsRead)));
+
+        execute("DELETE FROM requests WHERE rowid = 700");
+        execute("INSERT INTO requests(rowid, scope, rid, payload, stored_at) VALUES(-1, 's', 'early', 'p', 0)");
+        QVERIFY(m_observer->look()->recordsRemoved.contains(700)); // Although the count is the same.
+    }
+
+    void aValueThatIsSetInPlaceIsSeenAmongManyRecords()
+    {
+        execute("INSERT INTO requests SELECT 's', id, 'p', 1, 0 FROM jobs");
+        execute("DELETE FROM jobs WHERE id > 200");
+        look();
+        execute("REPLACE INTO jobs VALUES(1, 'newer')");
+        QCOMPARE(m_observer->look()->jobsAdded.value(0).payload, "newer");
+    }
+
     void commitThatChangesNoRow_data()
     {
         QTest::addColumn<bool>("readsAllRows");
@@ -106,7 +138,7 @@ private Q_SLOTS:
     {
         QFETCH(bool, readsAllRows);
         if (readsAllRows)
-            execute(QStringLiteral("INSERT INTO requests VALUES('s', 'in progress', 'p', NULL, 0)"));
+            execute(QStringLiteral("INSERT INTO requests(rowid, scope, rid, payload, stored_at) VALUES(-1, 's', 'r', 'p', 0)"));
         insertJobs(10);
         look(Observer::Carry::All);
         QCOMPARE(m_shownJobs.size(), limit + 10);

@@ -11,7 +11,9 @@
 #include <QListWidget>
 #include <QPlainTextEdit>
 #include <QPushButton>
+#include <QSemaphore>
 #include <QSignalSpy>
+#include <QThreadPool>
 #include <QToolButton>
 
 using namespace retrylab;
@@ -239,15 +241,66 @@ private Q_SLOTS:
         auto *bar = find<MessageBar>();
         const auto message = [bar] { return bar->isVisible() ? bar->findChild<QLabel *>()->text() : QString(); };
         QString afterClick;
-        connect(m_window->findChild<RunFiles *>(), &RunFiles::exportingChanged, bar, [&](bool isExporting) {
+        connect(m_window->findChild<RunFiles *>(), &RunFiles::activityChanged, bar, [&](const QString &activity) {
             bar->clear(); // As any button does.
-            afterClick += isExporting ? message() : QString();
+            afterClick += activity.isEmpty() ? QString() : message();
         });
         chooseNext(m_folder->filePath("lecture.html"), false);
         find<QAction>("savePage")->trigger();
         QTRY_VERIFY(message().startsWith("Web page saved"));
         QCOMPARE(afterClick, "Exporting…");
         QVERIFY(!message().contains("Exporting"));
+    }
+
+    void slowWorkCanBeCancelled_data()
+    {
+        QTest::addColumn<QString>("name");
+        QTest::newRow("Exporting…") << "new.html";
+        QTest::newRow("Saving…") << "new.retrylab";
+        QTest::newRow("Opening…") << "";
+    }
+    SLOW void slowWorkCanBeCancelled()
+    {
+        QFETCH(const QString, name);
+        openLecture();
+        QThreadPool &threads = *QThreadPool::globalInstance();
+        QSemaphore gate;
+        for (int thread = 0; thread < threads.maxThreadCount(); ++thread)
+            threads.start([&gate] { gate.acquire(); });
+        auto opensGate = std::optional(qScopeGuard([&] {
+            gate.release(threads.maxThreadCount());
+            threads.waitForDone();
+        }));
+        QStringList results;
+        if (name.isEmpty())
+            find<RunFiles>()->load(path(), [&results](const RunFiles::Contents &) { results << "opened"; });
+        else
+            find<RunFiles>()->write(lecture().slides(), m_folder->filePath(name),
+                                    [&results](const Result<QDateTime> &saved) { results << (saved ? "saved" : "not saved"); });
+        QTRY_VERIFY(find<QPushButton>("cancelActivity")->isVisible());
+        QCOMPARE(find<MessageBar>()->findChild<QLabel *>()->text(), QString::fromUtf8(QTest::currentDataTag()));
+        click<QPushButton>("cancelActivity");
+        opensGate.reset();
+        QCoreApplication::sendPostedEvents();
+        QVERIFY(!find<QPushButton>("cancelActivity")->isVisible() && !m_window->findChild<LectureExporter *>());
+        QCOMPARE(results, name.isEmpty() ? QStringList() : QStringList{"not saved"});
+        QVERIFY(QDir(m_folder->path()).entryList({"new.*"}).isEmpty());
+    }
+
+    void aRunningExportCanBeCancelled()
+    {
+        openLecture();
+        chooseNext(m_folder->filePath("lecture.html"), false);
+        find<QAction>("savePage")->trigger();
+        QPointer<LectureExporter> exporter;
+        while (!(exporter = m_window->findChild<LectureExporter *>()))
+            QCoreApplication::processEvents(QEventLoop::WaitForMoreEvents);
+        QThreadPool::globalInstance()->waitForDone();
+        QCoreApplication::sendPostedEvents(); // It starts the process, whose end is not noticed without an event loop.
+        find<QPushButton>("cancelActivity")->click();
+        QCOMPARE(find<MessageBar>()->findChild<QLabel *>()->text(), "Cancelled. No file was changed.");
+        QTRY_VERIFY(!exporter);
+        QVERIFY(!QFile::exists(m_folder->filePath("lecture.html")));
     }
 
     void quittingWaitsForAnExport()

@@ -3,6 +3,7 @@
 #include "pages/lecture/document/lecturedocument.h"
 #include "session/backgroundtask.h"
 #include "session/savedialog.h"
+#include "support/files/atomicwrite.h"
 #include "window/files/lecturefile.h"
 
 #include <QAction>
@@ -11,6 +12,10 @@
 #include <QFileInfo>
 #include <QMenu>
 #include <QStandardPaths>
+#include <QTimer>
+
+#include <atomic>
+#include <memory>
 
 namespace retrylab {
 
@@ -25,7 +30,7 @@ Result<QDateTime> modifiedAfter(const Result<> &written, const QString &path)
 
 Error cancellation()
 {
-    return badArgument(RunFiles::tr("The export was cancelled. No file was changed."));
+    return badArgument(RunFiles::tr("Cancelled. No file was changed."));
 }
 
 } // namespace
@@ -74,7 +79,10 @@ void RunFiles::load(const QString &path, const Loaded &done, const std::function
         const Result<QList<SavedRun>> runs = loadRuns(path);
         return runs ? Result<Contents>(Contents{*runs, path, modified}) : runs.error();
     };
-    BackgroundTask::run(*this, read, [this, path, done, otherwise](const std::optional<Result<Contents>> &contents) {
+    QObject *task = startTask(tr("Opening…"));
+    connect(this, &RunFiles::cancelWanted, task, [task] { delete task; });
+    BackgroundTask::run(*task, read, [this, task, path, done, otherwise](const std::optional<Result<Contents>> &contents) {
+        delete task;
         if (!contents && otherwise)
             return otherwise();
         if (!contents)
@@ -135,8 +143,23 @@ void RunFiles::write(const QList<SavedRun> &runs, const QString &path, const Wri
 {
     if (path.endsWith(u".html", Qt::CaseInsensitive)) // A browser could not show a run file.
         return writePage(runs, path, done);
-    const auto save = [path, runs] { return modifiedAfter(saveRuns(runs, path), path); };
-    BackgroundTask::run(*this, save, [this, path, done](const Result<QDateTime> &saved) {
+    const auto isDecided = std::make_shared<std::atomic<bool>>(); // Either the writing or a cancellation comes first.
+    const auto save = [path, runs, isDecided]() -> Result<QDateTime> {
+        const Result<QByteArray> bytes = runFileData(runs, path);
+        if (isDecided->exchange(true))
+            return cancellation();
+        return modifiedAfter(bytes ? writeWhole(path, *bytes) : bytes.error(), path);
+    };
+    QObject *task = startTask(tr("Saving…"));
+    connect(this, &RunFiles::cancelWanted, task, [this, task, isDecided, done] {
+        if (isDecided->exchange(true))
+            return;
+        delete task;
+        Q_EMIT hintWanted(cancellation().text());
+        done(cancellation());
+    });
+    BackgroundTask::run(*task, save, [this, task, path, done](const Result<QDateTime> &saved) {
+        delete task;
         if (saved)
             Q_EMIT hintWanted(tr("Saved to %1").arg(QDir::toNativeSeparators(path)));
         else
@@ -161,11 +184,34 @@ void RunFiles::writePage(const QList<SavedRun> &runs, const QString &path, const
 
 void RunFiles::trackExport(const LectureExporter &exporter)
 {
-    ++m_exports;
-    Q_EMIT exportingChanged(true);
-    connect(&exporter, &LectureExporter::ended, this, [this] { Q_EMIT exportingChanged(--m_exports > 0); });
+    const QString text = tr("Exporting…");
+    showActivity(text);
+    connect(&exporter, &LectureExporter::ended, this, [this, text] { endActivity(text); });
     connect(&exporter, &LectureExporter::cancelled, this, [this] { Q_EMIT hintWanted(cancellation().text()); });
     connect(this, &RunFiles::cancelWanted, &exporter, &LectureExporter::cancel);
+}
+
+void RunFiles::showActivity(const QString &text)
+{
+    Q_EMIT activityChanged(m_activities.emplaceBack(text));
+}
+
+void RunFiles::endActivity(const QString &text)
+{
+    m_activities.removeOne(text);
+    Q_EMIT activityChanged(m_activities.value(m_activities.size() - 1));
+}
+
+/// The owner of a background task, to be deleted when that ends. Most end so soon that a message would only flicker.
+QObject *RunFiles::startTask(const QString &text)
+{
+    constexpr int kQuietMs = 1000;
+    auto *task = new QObject(this);
+    QTimer::singleShot(kQuietMs, task, [this, task, text] {
+        showActivity(text);
+        connect(task, &QObject::destroyed, this, [this, text] { endActivity(text); });
+    });
+    return task;
 }
 
 } // namespace retrylab

@@ -46,20 +46,24 @@ public:
     const QString &folder() const { return m_folder; }
     /// Writes a run file, or a web page if the name ends in .html, and reports the result to the user.
     void write(const QList<SavedRun> &runs, const QString &path, const Written &done);
-    /// Reports exportingChanged() until this export has ended.
+    /// Reports an activity until this export has ended.
     void trackExport(const LectureExporter &exporter);
 
 Q_SIGNALS:
     void runFileUsed(const QString &path);
     void hintWanted(const QString &hint);
-    void exportingChanged(bool isExporting);
-    /// Cancels the exports that are under way.
+    /// Names the latest work that is under way. Empty if there is none.
+    void activityChanged(const QString &text);
+    /// Cancels all that work.
     void cancelWanted();
     void failed(const retrylab::Error &error);
 
 private:
     void saveShown(bool asPage);
     void updateActions();
+    void showActivity(const QString &text);
+    void endActivity(const QString &text);
+    QObject *startTask(const QString &text);
     void writePage(const QList<SavedRun> &runs, const QString &path, const Written &done);
 
     QWidget *m_window;
@@ -68,7 +72,7 @@ private:
     LectureFile *m_lecture;
     QAction *m_saveLecture, *m_save, *m_page;
     QString m_folder;
-    int m_exports = 0; ///< Under way.
+    QStringList m_activities;
 };
 
 } // namespace retrylab
