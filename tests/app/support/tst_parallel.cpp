@@ -94,7 +94,7 @@ private Q_SLOTS:
 
     SLOW void aClassIsGradedInItsOrder()
     {
-        const AbridgedChecks abridged({});
+        const AbridgedChecks abridged;
         QFile example(kProgramTemplates + "submit.py");
         QVERIFY(example.open(QIODevice::ReadOnly));
         const QByteArray correct = example.readAll(), forgetful = QByteArray(correct).replace("if old:", "if False:");
