@@ -7,6 +7,7 @@
 #include "pages/lecture/document/lecturedocument.h"
 #include "pages/lecture/editor/slidecolumn.h"
 #include "pages/reviews/reviewsource.h"
+#include "support/base/parallel.h"
 #include "trafficwindow.h"
 #include "window/runcontrols.h"
 
@@ -75,7 +76,7 @@ bool measureDurability(const TrafficWindow &lab, const QString &)
 
 bool measureDesigns(const TrafficWindow &, const QString &)
 {
-    GuaranteeSource source(WorkerPool::defaultProgram());
+    GuaranteeSource source(WorkerPool::defaultProgram(), parallelThreadCount());
     source.setTable(GuaranteeTable::of(builtInDesigns(), {}));
     timeWait(
         "designs", [&source] { source.setActive(true); }, [&source] { return !source.isSearching(); });

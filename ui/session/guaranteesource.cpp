@@ -2,7 +2,6 @@
 
 #include "export/runfile/guaranteestore.h"
 #include "guarantees/checkrunner.h"
-#include "support/base/parallel.h"
 #include "support/platform/priority.h"
 
 #include <utility>
@@ -35,8 +34,8 @@ void markUndecidedCells(GuaranteeTable &table, const Error &error)
 
 } // namespace
 
-GuaranteeSource::GuaranteeSource(const QString &workerProgram, QObject *parent)
-    : QObject(parent), m_workerProgram(workerProgram), m_failure([this] { advance(); }), m_slots(parallelThreadCount())
+GuaranteeSource::GuaranteeSource(const QString &workerProgram, int checksAtATime)
+    : m_workerProgram(workerProgram), m_failure([this] { advance(); }), m_slots(checksAtATime)
 {
     for (Slot &slot : m_slots)
         slot.runner = std::make_unique<ScratchRunner>(workerProgram, [this, &slot](const Error &error) { finish(slot, error); });

@@ -8,7 +8,7 @@
 
 namespace retrylab {
 
-/// Fills a table of guarantees in the background, one check for each core. It has no process or file while it is idle.
+/// Fills a table of guarantees in the background. It has no process or file while it is idle.
 ///
 /// It first loads the results in the user's cache folder. All sources share their results and never run the same check at once,
 /// so they must live in the GUI thread.
@@ -16,7 +16,8 @@ class GuaranteeSource : public QObject
 {
     Q_OBJECT
 public:
-    explicit GuaranteeSource(const QString &workerProgram, QObject *parent = nullptr);
+    /// One check at a time leaves a core for a run that the user is watching.
+    explicit GuaranteeSource(const QString &workerProgram, int checksAtATime = 1);
     Q_DISABLE_COPY_MOVE(GuaranteeSource)
     ~GuaranteeSource() override;
 

@@ -1,6 +1,7 @@
 #include "pages/reviews/reviewsource.h"
 
 #include "simulation/search/faultrunner.h"
+#include "support/base/parallel.h"
 
 #include <algorithm>
 #include <utility>
@@ -8,7 +9,7 @@
 namespace retrylab {
 
 ReviewSource::ReviewSource(const QString &workerProgram)
-    : m_guarantees(workerProgram), m_runner(workerProgram, [this](const Error &error) { finish(error); })
+    : m_guarantees(workerProgram, parallelThreadCount()), m_runner(workerProgram, [this](const Error &error) { finish(error); })
 {
     connect(&m_guarantees, &GuaranteeSource::changed, this, &ReviewSource::runCases);
 }

@@ -1,6 +1,7 @@
 #include "views/guarantees/guaranteepanel.h"
 
 #include "guarantees/guaranteetext.h"
+#include "support/base/parallel.h"
 #include "views/guarantees/guaranteeview.h"
 
 #include <QEvent>
@@ -13,7 +14,7 @@ using namespace Qt::StringLiterals;
 namespace retrylab {
 
 GuaranteePanel::GuaranteePanel(const QString &workerProgram, Fit fit, QWidget *parent)
-    : QWidget(parent), m_source(workerProgram), m_fit(fit), m_view(new GuaranteeView), m_legend(new QLabel)
+    : QWidget(parent), m_source(workerProgram, parallelThreadCount()), m_fit(fit), m_view(new GuaranteeView), m_legend(new QLabel)
 {
     m_legend->setObjectName(u"guaranteeLegend"_s);
     m_legend->setTextFormat(Qt::PlainText);
