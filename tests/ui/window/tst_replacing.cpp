@@ -69,7 +69,7 @@ private Q_SLOTS:
         QCOMPARE(find<ReplaceQuestion>()->textFormat(), Qt::PlainText);
         answer("Cancel");
         QCOMPARE(nextQuestion(), QString());
-        QVERIFY(messages().contains("cancelled"));
+        QVERIFY(messages().contains("Cancelled. No file was changed."));
         QCOMPARE(contentsOf(out()), (FolderContents{{"<b>sheet-answers.pdf", "mine"}}));
 
         choose("exportWorksheet", out("<b>sheet.pdf"));
