@@ -35,11 +35,14 @@ struct TerminalLine
 {
     std::mutex mutex;
     const bool isTerminal = isErrorOutputTerminal();
+    const bool isForWindow = qEnvironmentVariableIsSet(kProgressForWindow);
     QString progress, time;
     int width = 0; ///< Of what the terminal shows.
 
     void draw(const QString &text)
     {
+        if (isForWindow)
+            QTextStream(stdout) << text << Qt::endl;
         if (!isTerminal || (text.isEmpty() && width == 0))
             return;
         const int previous = std::exchange(width, displayWidth(text));
@@ -59,14 +62,14 @@ TerminalLine &terminalLine()
     return line;
 }
 
-void countSeconds(const std::stop_token &stop)
+void countSeconds(const std::stop_token &stop, const QString &text)
 {
     std::mutex mutex;
     std::unique_lock lock(mutex);
     std::condition_variable_any timer;
     const auto isStopped = [&stop] { return stop.stop_requested(); };
     for (int seconds = 1; !timer.wait_for(lock, stop, std::chrono::seconds(1), isStopped); ++seconds)
-        terminalLine().set(terminalLine().time, CommandLineText::tr("running for %1 s").arg(seconds));
+        terminalLine().set(terminalLine().time, text.arg(seconds));
     terminalLine().set(terminalLine().time, {});
 }
 
@@ -75,8 +78,8 @@ void countSeconds(const std::stop_token &stop)
 ProgressClock::ProgressClock()
 {
     try {
-        if (terminalLine().isTerminal)
-            m_thread = std::jthread(countSeconds);
+        if (terminalLine().isTerminal || terminalLine().isForWindow)
+            m_thread = std::jthread(countSeconds, CommandLineText::tr("running for %1 s"));
     } catch (const std::system_error &error) {
         qCDebug(workerLog) << "cannot start a thread:" << error.what();
     }

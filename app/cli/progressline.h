@@ -7,6 +7,9 @@
 
 namespace retrylab {
 
+/// With this environment variable, each change of the line is printed as a line on standard output.
+inline constexpr char kProgressForWindow[] = "RETRYLAB_PROGRESS_FOR_WINDOW";
+
 /// The text of the process's one line on standard error, until this object is destroyed. Nothing is written unless that is a
 /// terminal. Thread-safe.
 class ProgressLine

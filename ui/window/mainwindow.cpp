@@ -166,6 +166,7 @@ void MainWindow::connectRunFiles()
     connect(m_runFiles, &RunFiles::failed, m_messages, &MessageBar::show);
     connect(m_runFiles, &RunFiles::hintWanted, m_messages, &MessageBar::hint);
     connect(m_runFiles, &RunFiles::activityChanged, m_messages, &MessageBar::setActivity);
+    connect(m_runFiles, &RunFiles::progressed, m_messages, &MessageBar::setProgress);
     connect(m_messages, &MessageBar::cancelClicked, m_runFiles, &RunFiles::cancelWanted);
     connect(m_runFiles, &RunFiles::failed, this, &MainWindow::openLabIfNone);
     connect(m_runFiles, &RunFiles::cancelWanted, this, &MainWindow::openLabIfNone);

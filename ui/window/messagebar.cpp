@@ -40,8 +40,9 @@ public:
 } // namespace
 
 MessageBar::MessageBar(QWidget *parent)
-    : Banner(parent), m_text(new QLabel), m_area(new MessageArea), m_retry(new QPushButton), m_busy(new QProgressBar),
-      m_cancel(new QPushButton), m_close(new QToolButton), m_hintTimer(new QTimer(this))
+    : Banner(parent), m_text(new QLabel), m_area(new MessageArea), m_retry(new QPushButton), m_activityRow(new QWidget),
+      m_progress(new QLabel), m_busy(new QProgressBar), m_cancel(new QPushButton), m_close(new QToolButton),
+      m_hintTimer(new QTimer(this))
 {
     setObjectName(QStringLiteral("messageBar"));
     m_text->setTextFormat(Qt::PlainText); // Paths and SQLite's messages are not markup.
@@ -58,9 +59,14 @@ MessageBar::MessageBar(QWidget *parent)
     layout->setContentsMargins(10, 4, 4, 4);
     layout->addWidget(m_area, 1);
     layout->addWidget(m_retry);
-    layout->addWidget(m_busy);
-    layout->addWidget(m_cancel);
+    layout->addWidget(m_activityRow);
     layout->addWidget(m_close);
+    auto *row = new QHBoxLayout(m_activityRow);
+    row->setContentsMargins({});
+    row->addWidget(m_progress);
+    row->addWidget(m_busy);
+    row->addWidget(m_cancel);
+    m_progress->setObjectName(QStringLiteral("activityProgress"));
     m_busy->setRange(0, 0);
     m_cancel->setObjectName(QStringLiteral("cancelActivity"));
     connect(m_cancel, &QPushButton::clicked, this, &MessageBar::cancelClicked);
@@ -76,7 +82,6 @@ MessageBar::MessageBar(QWidget *parent)
     m_close->setAutoRaise(true);
     connect(m_close, &QToolButton::clicked, this, [this] {
         m_lasting.clear();
-        m_activity.clear();
         m_showsBackgroundError = false;
         clear();
     });
@@ -128,7 +133,13 @@ void MessageBar::notify(const QString &text)
 void MessageBar::setActivity(const QString &text)
 {
     m_activity = text;
+    m_progress->clear();
     text.isEmpty() ? refresh() : hint({});
+}
+
+void MessageBar::setProgress(const QString &text)
+{
+    m_progress->setText(text);
 }
 
 void MessageBar::clear()
@@ -199,11 +210,11 @@ void MessageBar::retranslate()
     setAlarming(!lines.isEmpty());
     if (!m_hint.isEmpty())
         lines.append(m_hint);
+    m_close->setVisible(!lines.isEmpty()); // An activity cannot be hidden.
     if (!m_activity.isEmpty())
         lines.append(m_activity);
-    m_busy->setVisible(!m_activity.isEmpty());
+    m_activityRow->setVisible(!m_activity.isEmpty());
     m_busy->setAccessibleName(m_activity);
-    m_cancel->setVisible(!m_activity.isEmpty());
     m_cancel->setText(tr("Cancel"));
     m_text->setText(lines.join(u'\n'));
     m_area->updateGeometry();

@@ -34,6 +34,8 @@ public:
     void notify(const QString &text);
     /// Shows work under way, with a button to cancel it. Unlike a hint, it stays while the user does something else.
     void setActivity(const QString &text);
+    /// How far that work has come. Screen readers do not announce it.
+    void setProgress(const QString &text);
     void clear();
     void clearHint();
     /// For a bar that covers part of the page: a hint then disappears after some seconds.
@@ -57,6 +59,8 @@ private:
     QLabel *m_text;
     QScrollArea *m_area;
     QPushButton *m_retry;
+    QWidget *m_activityRow;
+    QLabel *m_progress;
     QProgressBar *m_busy;
     QPushButton *m_cancel;
     QToolButton *m_close;

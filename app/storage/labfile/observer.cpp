@@ -171,7 +171,8 @@ Result<TableChanges> Observer::readChanges(Carry carry)
     // The version is taken before the rows: a commit in between is seen again by the next look, never missed.
     m_version = *version;
     m_written = lastWriting(m_file->path());
-    // With few jobs, reading everything is as fast and sees every change. A value that is set in place has one job for each client.
+    // With few jobs, reading everything is as fast and sees every change. Values that are set in place are always few:
+    // one for each client.
     constexpr qsizetype kFewJobs = 250;
     m_newOnly = false;
     if (!first && !pauses && m_seen.jobs.size() > kFewJobs) {
@@ -218,7 +219,8 @@ Result<bool> Observer::lookAtNewRows(TableChanges &changes, Carry &carry)
     const auto isSent = [](const OutboxRow &row) { return row.sentAt.has_value(); };
     const qsizetype settled = std::ranges::find_if_not(std::as_const(m_seen.outbox), isSent) - m_seen.outbox.cbegin();
     const auto last = [](const auto &rows, qsizetype count) { return count == 0 ? 0 : keyOf(rows[count - 1]); };
-    const qint64 lastRecord = last(m_seen.records, m_seen.records.size()), lastMessage = last(m_seen.outbox, m_seen.outbox.size());
+    const qint64 lastRecord = last(m_seen.records, m_seen.records.size());
+    const qint64 lastMessage = last(m_seen.outbox, m_seen.outbox.size());
     QList<qint64> inProgress; // Workers update no other record.
     for (const RecordRow &record : std::as_const(m_seen.records)) {
         if (!record.result)

@@ -279,12 +279,28 @@ private Q_SLOTS:
                                     [&results](const Result<QDateTime> &saved) { results << (saved ? "saved" : "not saved"); });
         QTRY_VERIFY(find<QPushButton>("cancelActivity")->isVisible());
         QCOMPARE(find<MessageBar>()->findChild<QLabel *>()->text(), QString::fromUtf8(QTest::currentDataTag()));
+        QVERIFY(find<MessageBar>()->findChild<QToolButton *>()->isHidden()); // Closing the bar would hide Cancel too.
         click<QPushButton>("cancelActivity");
         opensGate.reset();
         QCoreApplication::sendPostedEvents();
         QVERIFY(!find<QPushButton>("cancelActivity")->isVisible() && !m_window->findChild<LectureExporter *>());
         QCOMPARE(results, name.isEmpty() ? QStringList() : QStringList{"not saved"});
         QVERIFY(QDir(m_folder->path()).entryList({"new.*"}).isEmpty());
+    }
+
+    SLOW void anExportShowsItsProgress()
+    {
+        openLecture();
+        QStringList shown;
+        connect(find<RunFiles>(), &RunFiles::progressed, find<MessageBar>(),
+                [&] { shown << find<QLabel>("activityProgress")->text(); });
+        bool isExported = false;
+        QVERIFY(QDir(m_folder->path()).mkdir("figures"));
+        const auto report = [&isExported](const Result<QDateTime> &result) { isExported = bool(result); };
+        find<RunFiles>()->trackExport(*LectureExporter::start(
+            *m_window, m_window.get(), {lecture().slides(), "figures", m_folder->filePath("figures")}, report));
+        QTRY_VERIFY(isExported);
+        QVERIFY2(!shown.filter("figures drawn: 4").isEmpty(), qPrintable(shown.join('|')));
     }
 
     void aRunningExportCanBeCancelled()

@@ -1,6 +1,7 @@
 #include "window/files/lectureexporter.h"
 
 #include "cli/options.h"
+#include "cli/progressline.h"
 #include "cli/replacing.h"
 #include "cli/saverun.h"
 #include "export/lecturefiles.h"
@@ -161,10 +162,15 @@ void LectureExporter::runCommand()
         arguments << m_folder->filePath(kExportInput);
     QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
     environment.insert(u"TMPDIR"_s, m_folder->path()); // A command that is killed cannot remove its own temporary files.
+    environment.insert(QString::fromLatin1(kProgressForWindow), u"1"_s);
     m_process.setProcessEnvironment(environment);
     const QString program = QDir(QCoreApplication::applicationDirPath()).filePath(u"retrylab"_s);
     if (const auto launched = m_process.launchAsync(program, arguments); !launched)
         return finish(launched.error());
+    connect(&m_process, &QProcess::readyReadStandardOutput, this, [this] {
+        while (m_process.canReadLine())
+            Q_EMIT progressed(QString::fromUtf8(m_process.readLine()).trimmed());
+    });
     connect(&m_process, &QProcess::finished, this, [this](int code, QProcess::ExitStatus status) {
         if (code != 0 || status != QProcess::NormalExit)
             return finish(errorOf(m_process, m_job.path));

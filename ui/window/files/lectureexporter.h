@@ -45,6 +45,7 @@ public:
     void cancel();
 
 Q_SIGNALS:
+    void progressed(const QString &text);
     /// Comes first, however the export ends.
     void ended();
     void succeeded();

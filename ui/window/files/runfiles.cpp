@@ -186,6 +186,7 @@ void RunFiles::trackExport(const LectureExporter &exporter)
 {
     const QString text = tr("Exporting…");
     showActivity(text);
+    connect(&exporter, &LectureExporter::progressed, this, &RunFiles::progressed);
     connect(&exporter, &LectureExporter::ended, this, [this, text] { endActivity(text); });
     connect(&exporter, &LectureExporter::cancelled, this, [this] { Q_EMIT hintWanted(cancellation().text()); });
     connect(this, &RunFiles::cancelWanted, &exporter, &LectureExporter::cancel);

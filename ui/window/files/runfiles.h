@@ -54,6 +54,7 @@ Q_SIGNALS:
     void hintWanted(const QString &hint);
     /// Names the latest work that is under way. Empty if there is none.
     void activityChanged(const QString &text);
+    void progressed(const QString &text);
     /// Cancels all that work.
     void cancelWanted();
     void failed(const retrylab::Error &error);
