@@ -30,7 +30,7 @@ Result<QDateTime> modifiedAfter(const Result<> &written, const QString &path)
 
 Error cancellation()
 {
-    return badArgument(RunFiles::tr("Cancelled. No file was changed."));
+    return {ErrorCode::BadArgument, RunFiles::tr("Cancelled. No file was changed."), {}};
 }
 
 } // namespace
