@@ -210,7 +210,7 @@ void MessageBar::retranslate()
     setAlarming(!lines.isEmpty());
     if (!m_hint.isEmpty())
         lines.append(m_hint);
-    m_close->setVisible(!lines.isEmpty()); // An activity cannot be hidden.
+    m_close->setVisible(m_activity.isEmpty() || !lines.isEmpty()); // An activity cannot be hidden.
     if (!m_activity.isEmpty())
         lines.append(m_activity);
     m_activityRow->setVisible(!m_activity.isEmpty());
