@@ -861,9 +861,7 @@ QList<CommandSpec> commandTable()
                                      {.name = u"all"_s, .help = CommandLineText::tr("List all commands and designs.")}},
                          .run = helpCommand} // For the scripts and build rules in resources/desktop.
           << CommandSpec{.name = u"__complete"_s, .options = {wordsArgument(u"WORD"_s)}, .run = completeCommand}
-          << CommandSpec{.name = u"__man"_s, .run = manPageCommand}
-          << CommandSpec{
-                 .name = u"__reference"_s, .options = {pathArgument(u"file"_s, u"FILE"_s, {}, true)}, .run = referenceCommand};
+          << CommandSpec{.name = u"__man"_s, .run = manPageCommand};
 
     const OptionList everywhere{
         listedAs(Listing::Shared,

@@ -31,7 +31,6 @@ int powerCutCommand(const Invocation &call, const Options &options);
 int powerCutTableCommand(const Invocation &call, const Options &options);
 int raceCommand(const Invocation &call, const Options &options);
 int reconcileCommand(const Invocation &call, const Options &options);
-int referenceCommand(const Invocation &call, const Options &options);
 int retentionCommand(const Invocation &call, const Options &options);
 int schedulesCommand(const Invocation &call, const Options &options);
 int submitCommand(const Invocation &call, const Options &options);

@@ -3,10 +3,9 @@
 #include "cli/handlers.h"
 #include "cli/textlayout.h"
 #include "model/design/designfile.h"
-#include "support/files/atomicwrite.h"
 #include "support/i18n/contexts.h"
 
-#include <QFile>
+#include <QTextStream>
 
 #include <algorithm>
 #include <limits>
@@ -173,112 +172,6 @@ QString allCommandsText()
            exitCodesParagraph();
 }
 
-/// How a document marks up the parts of the reference.
-struct Markup
-{
-    QString (*text)(const QString &);
-    QString (*code)(const QString &);
-    QString heading, subheading, paragraph, listStart, listItem; ///< Patterns for QString::arg().
-    bool abbreviatesSharedOptions = false;
-};
-
-QString definitionList(const Definitions &definitions, const Markup &markup)
-{
-    QString text = definitions.isEmpty() ? QString() : markup.listStart;
-    for (const auto &[term, explanation] : definitions)
-        text += markup.listItem.arg(markup.code(term), markup.text(explanation));
-    return text;
-}
-
-QStringList sharedOptionNames(const CommandSpec &command)
-{
-    QStringList names;
-    for (const Option &option : command.options) {
-        if (option.listing == Option::Listing::Shared)
-            names << u"--"_s + option.name;
-    }
-    return names;
-}
-
-QString codeList(QStringList terms, const Markup &markup)
-{
-    std::ranges::transform(terms, terms.begin(), markup.code);
-    return terms.join(u", "_s);
-}
-
-/// Options that an earlier command has described are only named, unless that reference would be about as long.
-QString ownOptionsText(const CommandSpec &command, const QList<CommandSpec> &earlier, const Markup &markup)
-{
-    constexpr int kShortExplanation = 40;
-    Definitions own = optionsOf(command, Option::Listing::Own);
-    QStringList references;
-    for (const CommandSpec &other : earlier) {
-        Definitions remaining = own;
-        QStringList names;
-        qsizetype saved = 0;
-        for (const auto &definition : optionsOf(other, Option::Listing::Own)) {
-            if (remaining.removeOne(definition)) {
-                const QString &terms = definition.first; // Such as "DESIGN, --design DESIGN".
-                names << terms.mid(std::max<qsizetype>(0, terms.indexOf(u"--"))).section(u' ', 0, 0).remove(u',');
-                saved += definition.second.size();
-            }
-        }
-        if (saved > kShortExplanation) {
-            references << u"As for %1: %2."_s.arg(markup.code(other.name), codeList(names, markup));
-            own = remaining;
-        }
-    }
-    return definitionList(own, markup) + (references.isEmpty() ? QString() : markup.paragraph.arg(references.join(u' ')));
-}
-
-/// Leaves out the options of every command, and abbreviates a long list that an earlier command has given.
-QString sharedOptionsText(const CommandSpec &command, const QList<CommandSpec> &earlier, const QStringList &universal,
-                          const Markup &markup)
-{
-    constexpr int kLongList = 12;
-    QStringList names = sharedOptionNames(command), parts;
-    if (!markup.abbreviatesSharedOptions)
-        return markup.paragraph.arg(u"Shared options: %1."_s.arg(codeList(names, markup)));
-    for (const CommandSpec &other : earlier) {
-        const QStringList known = sharedOptionNames(other);
-        if (known.size() >= kLongList && std::ranges::all_of(known, [&](const QString &name) { return names.contains(name); })) {
-            parts << u"those of "_s + markup.code(other.name);
-            names.removeIf([&](const QString &name) { return known.contains(name); });
-        }
-    }
-    names.removeIf([&](const QString &name) { return universal.contains(name); });
-    if (!names.isEmpty())
-        parts << codeList(names, markup);
-    return parts.isEmpty() ? QString() : markup.paragraph.arg(u"Shared options: %1."_s.arg(parts.join(u", and "_s)));
-}
-
-/// A section for each command, then the shared options.
-QString referenceText(const Markup &markup)
-{
-    QList<CommandSpec> commands = commandTable(), earlier;
-    commands.removeIf([](const CommandSpec &command) { return command.summary.isEmpty() || command.isGroup(); });
-    QStringList universal = sharedOptionNames(commands.constFirst());
-    for (const CommandSpec &command : std::as_const(commands))
-        universal.removeIf([&](const QString &name) { return !sharedOptionNames(command).contains(name); });
-    QString text;
-    Definitions shared;
-    for (const CommandSpec &command : std::as_const(commands)) {
-        text += markup.subheading.arg(markup.text(command.name)) +
-                markup.paragraph.arg(markup.code(u"retrylab "_s + synopsisOf(command))) +
-                markup.paragraph.arg(markup.text(descriptionOf(command))) + ownOptionsText(command, earlier, markup) +
-                sharedOptionsText(command, earlier, universal, markup) +
-                markup.paragraph.arg(u"Example: "_s + markup.code(exampleOf(command)));
-        for (const auto &definition : optionsOf(command, Option::Listing::Shared)) {
-            if (!shared.contains(definition))
-                shared << definition;
-        }
-        earlier << command;
-    }
-    return text + markup.heading.arg(u"Shared options"_s) +
-           markup.paragraph.arg(u"Every command accepts %1."_s.arg(codeList(universal, markup).replace(u", "_s, u" and "_s))) +
-           definitionList(shared, markup);
-}
-
 QString roffText(const QString &plain)
 {
     QString text;
@@ -289,6 +182,32 @@ QString roffText(const QString &plain)
             text += c == u'\\' ? u"\\e"_s : c == u'-' ? u"\\-"_s : QString(c);
     }
     return text.startsWith(u'.') || text.startsWith(u'\'') ? u"\\&"_s + text : text;
+}
+
+QString roffBold(const QString &plain)
+{
+    return u"\\fB"_s + roffText(plain) + u"\\fR"_s;
+}
+
+QString roffList(const Definitions &definitions)
+{
+    QString text;
+    for (const auto &[term, explanation] : definitions)
+        text += u".TP\n%1\n%2\n"_s.arg(roffBold(term), roffText(explanation));
+    return text;
+}
+
+QString roffSection(const CommandSpec &command)
+{
+    QStringList sharedNames;
+    for (const Option &option : command.options) {
+        if (option.listing == Option::Listing::Shared)
+            sharedNames << roffBold(u"--"_s + option.name);
+    }
+    return u".SS %1\n.PP\n%2\n.PP\n%3\n"_s.arg(roffText(command.name), roffBold(u"retrylab "_s + synopsisOf(command)),
+                                               roffText(descriptionOf(command))) +
+           roffList(optionsOf(command, Option::Listing::Own)) +
+           u".PP\nShared options: %1.\n.PP\nExample: %2\n"_s.arg(sharedNames.join(u", "_s), roffBold(exampleOf(command)));
 }
 
 } // namespace
@@ -323,29 +242,20 @@ int helpCommand(const Invocation &call, const Options &)
 
 int manPageCommand(const Invocation &, const Options &)
 {
-    const auto bold = [](const QString &plain) -> QString { return u"\\fB"_s + roffText(plain) + u"\\fR"_s; };
-    const Markup markup{roffText, bold, u".SH %1\n"_s, u".SS %1\n"_s, u".PP\n%1\n"_s, {}, u".TP\n%1\n%2\n"_s};
-    QTextStream(stdout) << markup.heading.arg(u"COMMANDS"_s) << definitionList(subcommandsOf({}), markup)
-                        << referenceText(markup).replace(u".SH Shared options"_s, u".SH SHARED OPTIONS"_s);
+    QTextStream out(stdout);
+    out << ".SH COMMANDS\n" << roffList(subcommandsOf({}));
+    Definitions shared;
+    for (const CommandSpec &command : commandTable()) {
+        if (command.summary.isEmpty() || command.isGroup())
+            continue;
+        out << roffSection(command);
+        for (const auto &definition : optionsOf(command, Option::Listing::Shared)) {
+            if (!shared.contains(definition))
+                shared << definition;
+        }
+    }
+    out << ".SH SHARED OPTIONS\n" << roffList(shared);
     return ExitOk;
-}
-
-/// Regenerates the part of commands.md from the heading "Commands" up to the heading "Schedules".
-int referenceCommand(const Invocation &call, const Options &)
-{
-    QFile file(call.value(u"file"));
-    if (!file.open(QIODevice::ReadOnly | QIODevice::Text))
-        return runError({ErrorCode::FileNotReadable, file.fileName(), file.errorString()});
-    QString page = QString::fromUtf8(file.readAll());
-    file.close();
-    const qsizetype start = page.indexOf(u"## Commands\n"), end = page.indexOf(u"## Schedules\n");
-    if (start < 0 || end < start)
-        return usageError(file.fileName() + u" lacks the headings Commands and Schedules"_s);
-    const auto code = [](const QString &plain) -> QString { return u'`' + plain + u'`'; };
-    const QString text = referenceText({markdownText, code, u"\n## %1\n"_s, u"\n### %1\n"_s, u"\n%1\n"_s,
-                                        u"\n| Option | Meaning |\n|---|---|\n"_s, u"| %1 | %2 |\n"_s, true});
-    const auto written = writeWhole(file.fileName(), page.replace(start, end - start, u"## Commands\n%1\n"_s.arg(text)).toUtf8());
-    return written ? ExitOk : runError(written.error());
 }
 
 } // namespace retrylab

@@ -2,7 +2,7 @@
 
 #include "cli/commandtable.h"
 
-// Renders the command table as --help, as the man page and as the command reference.
+// Renders the command table as --help and as the man page.
 namespace retrylab {
 
 /// How an option appears in a usage line: "DESIGN", "-o FILE".

@@ -24,12 +24,6 @@ install(CODE "execute_process(COMMAND \"${CMAKE_COMMAND}\" -D \"PROGRAM=$<TARGET
     -P \"${CMAKE_CURRENT_SOURCE_DIR}/manpage.cmake\" COMMAND_ERROR_IS_FATAL ANY)")
 install(FILES ${manpage} DESTINATION ${CMAKE_INSTALL_MANDIR}/man1)
 
-if(NOT CMAKE_CROSSCOMPILING) # The page is checked in, because the window embeds it. tst_commandtable fails if it is stale.
-    add_custom_target(update-command-reference
-        COMMAND retrylab __reference --lang en ${PROJECT_SOURCE_DIR}/resources/docs/commands.md
-        VERBATIM)
-endif()
-
 add_custom_target(uninstall
     COMMAND ${CMAKE_COMMAND} -D "MANIFEST=${CMAKE_BINARY_DIR}/install_manifest.txt" -P ${CMAKE_CURRENT_SOURCE_DIR}/uninstall.cmake
     VERBATIM)

@@ -330,17 +330,6 @@ private Q_SLOTS:
         QCOMPARE(retrylabRun(words("__complete --") + typed).out.simplified(), expected);
     }
 
-    void commandReferenceIsUpToDate()
-    {
-        const QTemporaryDir folder;
-        QFile page(RETRYLAB_SOURCE_DIR "/resources/docs/commands.md"), fresh(folder.filePath("commands.md"));
-        QVERIFY(page.open(QIODevice::ReadOnly | QIODevice::Text) && QFile::copy(page.fileName(), fresh.fileName()));
-        QVERIFY(fresh.setPermissions(QFile::ReadOwner | QFile::WriteOwner));
-        QCOMPARE(retrylabRun({"__reference", "--lang", "en", fresh.fileName()}).code, 0);
-        QVERIFY(fresh.open(QIODevice::ReadOnly));
-        QVERIFY2(fresh.readAll() == page.readAll(), "Run: cmake --build BUILD_DIR --target update-command-reference");
-    }
-
     void wrapping()
     {
         QCOMPARE(wrapLine("one two three", 7), (QStringList{"one two", "three"}));

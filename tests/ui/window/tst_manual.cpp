@@ -1,3 +1,4 @@
+#include "cli/commandtable.h"
 #include "model/design/design.h"
 #include "model/design/verdict.h"
 #include "support/classfolder.h"
@@ -202,22 +203,17 @@ private Q_SLOTS:
         }
     }
 
-    void commandReferenceMatchesHelp()
+    void commandReferenceListsEveryCommand()
     {
-        const QString reference = manualPage("commands.md"), option = "(--[a-z][a-z-]+)";
-        QStringList known;
-        for (const QString &section : reference.section("## Shared", 0, 0).split("\n### ").sliced(1)) {
-            const QString command = section.section(u'\n', 0, 0);
-            const QStringList options = captures(retrylabRun(command.split(u' ') << "--help").out, option);
-            const QString own = QString(section).remove("As for `attack --program`"); // The name of a command.
-            for (const QString &documented : captures(own, option))
-                QVERIFY2(options.contains(documented), qPrintable(command + " " + documented));
-            known << options;
+        QStringList commands;
+        for (const CommandSpec &command : commandTable()) {
+            if (!command.summary.isEmpty() && !command.isGroup())
+                commands << command.words().constFirst();
         }
-        QVERIFY(known.size() > 50);
-        const QStringList documented = captures(reference, option);
-        for (const QString &name : known)
-            QVERIFY2(documented.contains(name), qPrintable(name));
+        QStringList documented = captures(manualPage("commands.md"), "^\\| `([a-z]+)");
+        commands.removeDuplicates();
+        documented.removeDuplicates();
+        QVERIFY2(std::ranges::is_permutation(documented, commands), qPrintable(commands.join(u' ')));
     }
 
     void everyDesignAndStepIsDocumented()
