@@ -27,6 +27,7 @@ void takePicture(MainWindow &window, const QString &file, QSize size)
     QObject::connect(&window.session(), &LabSession::failed, &window,
                      [giveUp](const Error &error) { giveUp(error.text()); });
     window.session().disconnect(&window.controls()); // Nobody is there to be asked.
+    window.view().predictions().setRequired(false);
     QObject::connect(&window.session(), &LabSession::othersRows, &window, [&window, giveUp] {
         giveUp(MainWindow::tr("%1 contains rows that the experiment would delete. Specify a new file, or omit the file argument.").arg(window.session().file()));
     });

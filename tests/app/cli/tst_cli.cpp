@@ -7,6 +7,7 @@
 #include <QJsonArray>
 #include <QJsonObject>
 #include <QProcess>
+#include <QSettings>
 #include <QTemporaryDir>
 
 using namespace retrylab;
@@ -76,6 +77,24 @@ private Q_SLOTS:
             const Ended ended = retrylabRun(QStringList{"window", "--picture", folder.filePath("no.png")} + words(invalid), scratch);
             QVERIFY2(ended.code == 2 && ended.err.contains(words(invalid).constFirst()), invalid);
         }
+    }
+
+    SLOW void pictureNeedsNoPrediction()
+    {
+        const QTemporaryDir folder;
+        const QHash<QString, QString> scratch{{"XDG_CONFIG_HOME", folder.path()},
+                                              {"XDG_DATA_HOME", folder.path()},
+                                              {"XDG_RUNTIME_DIR", folder.path()},
+                                              {"QT_QPA_PLATFORM", "offscreen"}};
+        QSettings settings(folder.filePath("retrylab/retrylab.conf"), QSettings::IniFormat);
+        settings.setValue("hideOutcomes", true);
+        settings.sync();
+        const QString file = folder.filePath("lab.sqlite"), picture = file + ".png";
+        const Ended ended = retrylabRun({"window", file, "--picture", picture}, scratch);
+        QVERIFY2(ended.code == 0 && QFile::exists(picture), qPrintable(ended.err));
+        QCOMPARE(countsByShell(file), "2,1");
+        settings.sync();
+        QVERIFY(settings.value("hideOutcomes").toBool());
     }
 
     /// Commands that select among the kill points still need one.
