@@ -48,6 +48,8 @@ as_root dpkg -L retrylab >"$folder/files"
 say "testing the installed package"
 try_experiment
 try_exit_codes
+run mkdir /home/reader/class
+try_grading /home/reader/class
 start run kill-points --keep /home/reader/kept >/dev/null 2>&1 || fail "run kill-points --keep exited with an error"
 start window --picture /home/reader/window.png || fail "the window exited with an error"
 [ -s "$root/home/reader/window.png" ] || fail "the window did not save a screenshot"

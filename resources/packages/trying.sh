@@ -36,6 +36,14 @@ try_exit_codes() {
     ends_with 2 run kill-points --case nonsense
 }
 
+# $1 is an empty folder that the program can write to. Needs Python.
+try_grading() {
+    start new handler "$1/starter.py" || fail "the starter was not written"
+    start attack --new-program python "$1/correct.py" || fail "the correct handler was not written"
+    scores=$(start grade "$1" -o "$1/feedback" --format csv | sed 1d | cut -d , -f 1,7)
+    [ "$scores" = "$(printf 'correct,5\nstarter,0')" ] || fail "unexpected scores: $scores"
+}
+
 # A screen for the window, $DISPLAY, until end_screen. $1 is a folder for its files.
 start_screen() {
     Xvfb -displayfd 3 -screen 0 1600x900x24 -nolisten tcp 3>"$1/screen" 2>"$1/log" &

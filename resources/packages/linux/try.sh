@@ -65,3 +65,8 @@ rm -rf "$root/home/책 상"
 start --version >/dev/null || fail "cannot start without a home directory"
 rm -rf "$root/var/tmp" "$root/tmp"
 ends_with 3 --version # There is no place to unpack to.
+
+say "grading with this system's Python"
+mkdir -p "$root/teacher/class"
+start() { env -i PATH=/usr/bin:/bin HOME="$root/teacher" LANG=C.UTF-8 "$root/retrylab" "$@"; }
+try_grading "$root/teacher/class"
