@@ -4,7 +4,7 @@ set -eu
 cd "$(dirname "$0")/../.."
 
 preset=release
-targets='retrylab retrylab-worker retrylab-window retrylab-traffic-frames retrylab-guide-pictures'
+targets='retrylab retrylab-worker retrylab-window retrylab-animation-frames retrylab-guide-pictures'
 more_packages='imagemagick: compresses the pictures and assembles the animation'
 . app/setup.sh
 
@@ -20,7 +20,8 @@ for language in en ko; do
     mkdir "resources/pictures/$language"
     mogrify -path "resources/pictures/$language" -strip +dither -colors 128 "$home/$language"/*.png
 done
-(cd "$home" && isolated "$bin/retrylab-traffic-frames")
+(cd "$home" && isolated "$bin/retrylab-animation-frames")
 # One palette for all frames makes the file three times smaller.
-convert "$home"/frame-*0.png -append +dither -colors 48 -unique-colors "$home/palette.png"
-convert -delay 70 -loop 0 "$home"/frame-*.png +dither -remap "$home/palette.png" -layers Optimize resources/pictures/traffic.gif
+convert "$home"/frame-*0.bmp -append +dither -colors 64 -unique-colors "$home/palette.png"
+convert -delay 10 -loop 0 "$home"/frame-*.bmp -layers RemoveDups +dither -remap "$home/palette.png" -layers Optimize \
+    resources/pictures/lost-reply.gif

@@ -74,15 +74,6 @@ private Q_SLOTS:
     }
     void cleanup() { tidyUp(); }
 
-    void readmeTour()
-    {
-        if (Language::current() != u"en") // The README is in English.
-            return;
-        openLab();
-        chooseClients(u"3");
-        saveRunAfter([this] { press("run"); }, "tour");
-    }
-
     void firstExperiments()
     {
         openLab();

@@ -1,3 +1,4 @@
+#include "model/history/trafficscore.h"
 #include "ui/window/windowtest.h"
 #include "views/explanation/headlinebar.h"
 
@@ -17,28 +18,31 @@ class TestTour : public QObject, private WindowTest
     {
         for (const auto *widget : m_window->findChildren<QWidget *>()) {
             if (widget->isVisible())
-                m_labels << widget->property("text").toString();
+                m_labels << widget->property("text").toString() << widget->property("currentText").toString();
         }
-        for (const QString &outcome : killPointOutcomes())
-            m_labels << outcome;
     }
 
-    /// Runs, skips the prediction if there is one, and waits for the outcomes at the kill points.
-    void runAndSkip()
+    /// Waits for the run that follows `previous`, and skips its prediction.
+    void finishRunAfter(quint64 previous)
     {
-        QTRY_VERIFY(!m_window->view().outcomes().isRunning());
+        QTRY_VERIFY(now().fold() != previous);
+        QTRY_VERIFY(now().hasEnded() || m_window->view().findChild<HeadlineBar *>()->isAsking());
         noteLabels();
-        const bool isOutcomeShown = !killPointOutcomes().contains(QString());
-        press("run");
-        if (!isOutcomeShown) {
-            QTRY_VERIFY(m_window->view().findChild<HeadlineBar *>()->isAsking());
-            noteLabels();
+        if (!now().hasEnded())
             click<QPushButton>("goOnUnasked");
-        }
         settle();
-        QTRY_VERIFY(!killPointOutcomes().contains(QString()) && !killPointOutcomes().contains("…"));
-        noteLabels();
     }
+
+    void follow(const QString &suggestion)
+    {
+        QTRY_COMPARE(nextStep(), suggestion);
+        noteLabels();
+        const quint64 previous = now().fold();
+        click<QAbstractButton>("nextStep");
+        finishRunAfter(previous);
+    }
+
+    ReplyKind lastReply() const { return now().clients().constFirst().reply.value().kind; }
 
 private Q_SLOTS:
     void initTestCase()
@@ -55,50 +59,40 @@ private Q_SLOTS:
         openWindow({1366, 768});
         almostFullSpeed();
 
-        chooseClients(u"3");
-        runAndSkip();
-        QCOMPARE(now().counts(), (Counts{6, 3}));
-        QTRY_COMPARE(column("jobs", 0).size(), 6);
-        QCOMPARE(killPointOutcomes(), (QStringList{"once", "once", "duplicate", "once", "once"}));
-
-        QTRY_COMPARE(nextStep(), "Fix: effect and record in one COMMIT");
+        chooseDesign(u"effect-only");
+        chooseLostReply();
         noteLabels();
-        const quint64 faultyRun = now().fold();
-        click<QAbstractButton>("nextStep");
-        QTRY_VERIFY(now().fold() != faultyRun);
-        QTRY_VERIFY(now().hasEnded() || m_window->view().findChild<HeadlineBar *>()->isAsking());
-        if (!now().hasEnded())
-            click<QPushButton>("goOnUnasked");
-        settle();
-        const Experiment fixed = now().experiment();
-        QCOMPARE(fixed.design.id, "one-commit");
-        QCOMPARE(fixed.design.steps.value(fixed.fault.place.step().value_or(0) - 1), Step::InsertJob);
-        QVERIFY(now().kill());
-        QCOMPARE(now().counts(), (Counts{3, 3}));
-        QTRY_COMPARE(killPointOutcomes(), QStringList(7, "once"));
-        noteLabels();
+        const quint64 empty = now().fold();
+        press("run");
+        finishRunAfter(empty);
+        QCOMPARE(now().totals().lostReplies, 1);
+        QCOMPARE(now().counts(), (Counts{2, 0}));
 
-        chooseFailure(Fault::Kind::PowerCut);
-        clickGap(6);
-        runAndSkip();
+        follow("Fix: effect and record in one COMMIT");
+        QCOMPARE(now().totals().lostReplies, 1);
+        QCOMPARE(now().counts(), (Counts{1, 1}));
+        QCOMPARE(lastReply(), ReplyKind::Replay);
+
+        follow("Next: a power cut breaks it");
         QCOMPARE(now().experiment().file.synchronous, Synchronous::Full);
-        QCOMPARE(now().counts(), (Counts{2, 2}));
-        QCOMPARE(killPointOutcomes().constLast(), "lost");
-
-        chooseIn("synchronous", "EXTRA");
-        runAndSkip();
-        QCOMPARE(now().counts(), (Counts{3, 3}));
-
-        clickSegment("journalMode", 1);
-        chooseIn("synchronous", "NORMAL");
-        runAndSkip();
         QCOMPARE(now().verdict(), Verdict::Lost);
 
-        chooseIn("synchronous", "FULL");
-        runAndSkip();
-        QCOMPARE(now().experiment().file.journal, Journal::Wal);
-        QCOMPARE(now().counts(), (Counts{3, 3}));
-        QCOMPARE(killPointOutcomes(), QStringList(7, "once"));
+        follow("Fix: synchronous = EXTRA");
+        QVERIFY(now().hasLostPower());
+        QCOMPARE(now().counts(), (Counts{1, 1}));
+
+        follow("Next: a retry after expiry breaks it");
+        QCOMPARE(now().counts().jobs, 2);
+
+        follow("Fix: one COMMIT, old requests refused");
+        QCOMPARE(now().counts().jobs, 1);
+        QCOMPARE(lastReply(), ReplyKind::Expired);
+
+        QTRY_VERIFY(nextStep().endsWith("try traffic"));
+        click<QAbstractButton>("nextStep");
+        QTRY_VERIFY(now().experiment().isTraffic() && now().totals().kills > 0 && scoreOf(now()).once >= 5);
+        QCOMPARE(now().experiment().clients, 5);
+        QVERIFY(!scoreOf(now()).harm());
 
         QFile readme(RETRYLAB_SOURCE_DIR "/README.md");
         QVERIFY(readme.open(QIODevice::ReadOnly));
