@@ -57,8 +57,8 @@ QString safeguardClause(const RunReason &reason, const Moment &now)
     case Safeguard::Kind::KeyTaken:
         return ReasonText::tr("the unique key rejected the second record, so its job was rolled back");
     case Safeguard::Kind::FoundRecord:
-        return isQueue ? ReasonText::tr("a later delivery found the message ID already stored, so it inserted no job")
-                       : ReasonText::tr("a later attempt found the request ID already stored, so it inserted no job");
+        return isQueue ? ReasonText::tr("a later delivery recognised the message ID, so it inserted no job")
+                       : ReasonText::tr("a later attempt recognised the request ID, so it inserted no job");
     case Safeguard::Kind::FoundInProgress:
         return ReasonText::tr("another worker found the key in progress, so it did not start the work");
     case Safeguard::Kind::TookOver: return ReasonText::tr("another worker took over the expired lease and finished the work");

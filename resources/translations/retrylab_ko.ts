@@ -9625,12 +9625,12 @@
         <translation>고유 키가 두 번째 완료 기록을 거부해서 그 작업도 롤백됐습니다</translation>
     </message>
     <message>
-        <source>a later delivery found the message ID already stored, so it inserted no job</source>
-        <translation>메시지 번호가 이미 저장되어 있어 나중 전달은 작업을 추가하지 않았습니다</translation>
+        <source>a later delivery recognised the message ID, so it inserted no job</source>
+        <translation>나중 전달은 이미 처리한 메시지 번호임을 알아보고 작업을 추가하지 않았습니다</translation>
     </message>
     <message>
-        <source>a later attempt found the request ID already stored, so it inserted no job</source>
-        <translation>요청 번호가 이미 저장되어 있어 나중 시도는 작업을 추가하지 않았습니다</translation>
+        <source>a later attempt recognised the request ID, so it inserted no job</source>
+        <translation>나중 시도는 이미 처리한 요청 번호임을 알아보고 작업을 추가하지 않았습니다</translation>
     </message>
     <message>
         <source>another worker found the key in progress, so it did not start the work</source>

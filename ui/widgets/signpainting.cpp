@@ -22,12 +22,4 @@ void paintCross(QPainter &p, const QPointF &at, qreal radius)
     p.drawLine(at - b, at + b);
 }
 
-void paintCross(QPainter &p, const QPointF &at, qreal radius, const QPen &ink, const QPen &halo)
-{
-    for (const QPen &pen : {halo, ink}) {
-        p.setPen(pen);
-        paintCross(p, at, radius);
-    }
-}
-
 } // namespace retrylab

@@ -12,7 +12,5 @@ QPen roundPen(const QColor &ink, qreal width, Qt::PenStyle style = Qt::SolidLine
 /// Draws a tick with the painter's current pen.
 void paintTick(QPainter &painter, const QPointF &centre, qreal radius);
 void paintCross(QPainter &painter, const QPointF &centre, qreal radius);
-/// Draws a cross with a halo that separates it from the background.
-void paintCross(QPainter &painter, const QPointF &centre, qreal radius, const QPen &ink, const QPen &halo);
 
 } // namespace retrylab

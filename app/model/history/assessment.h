@@ -97,8 +97,7 @@ public:
     int count(Verdict verdict) const { return int(m_byVerdict[std::size_t(verdict)].size()); }
     /// How many requests have suffered a harm, whether or not it is their verdict.
     int harmCount(Verdict harm) const { return m_harmCounts[std::size_t(harm)]; }
-    /// These count the requests for which the functions of the same name in RequestAssessment are true.
-    int correctlyRefused() const { return m_refused; }
+    /// The requests for which the function of the same name in RequestAssessment is true.
     int awaitingRelay() const { return m_awaitingRelay; }
     /// The requests that were done once, but never got a success reply.
     int unanswered() const { return m_unanswered; }

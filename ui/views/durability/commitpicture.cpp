@@ -18,11 +18,6 @@ CommitPicture::CommitPicture()
     connect(&m_viewer, &CommitViewer::changed, this, &CommitPicture::arrange);
 }
 
-int CommitPicture::wideWidth() const
-{
-    return m_viewer.steps()->sizeHint().width() + gap() + m_viewer.tiles()->wideWidth();
-}
-
 CommitPicture::Places CommitPicture::placesFor(int width) const
 {
     Places places{QRect(QPoint(), m_viewer.steps()->sizeHint()), {}, {}};

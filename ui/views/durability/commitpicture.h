@@ -14,8 +14,6 @@ public:
 
     CommitViewer &viewer() { return m_viewer; }
     const CommitViewer &viewer() const { return m_viewer; }
-    /// The least width at which the two files stand side by side too.
-    int wideWidth() const;
     /// Places the parts now, instead of with the next event.
     void arrange();
 

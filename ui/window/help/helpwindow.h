@@ -25,7 +25,7 @@ public:
 
     /// The shortcuts page follows these actions as they change or are deleted. Not owned.
     void setActions(const QList<QAction *> &actions);
-    /// Opens a link such as "glossary.md" or "designs.md#queues", and raises the window.
+    /// Opens a link such as "glossary.md" or "designs.md#queues-and-caches", and raises the window.
     void showPage(const QString &link);
     QString page() const;
 

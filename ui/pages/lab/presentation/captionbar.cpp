@@ -246,11 +246,6 @@ bool CaptionBar::eventFilter(QObject *watched, QEvent *event)
     return QWidget::eventFilter(watched, event);
 }
 
-bool CaptionBar::isEmpty() const
-{
-    return m_text->text().isEmpty() && m_count == 0;
-}
-
 void CaptionBar::refresh()
 {
     QFont weight = m_text->font();

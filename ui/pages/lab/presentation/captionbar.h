@@ -52,7 +52,6 @@ public:
     void setAnswer(const AnswerRow::Content &answer);
     /// In a presentation, the buttons otherwise appear only when the mouse moves or Tab is pressed.
     void setControlsPinned(bool isPinned);
-    bool isEmpty() const;
     /// While these steps are skipped, they have no number.
     void setOptionalSteps(const QList<int> &indexes);
     void setSkipsOptionalSteps(bool skips);
