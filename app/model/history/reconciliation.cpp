@@ -11,6 +11,11 @@ struct ReconciliationText { Q_DECLARE_TR_FUNCTIONS(Reconciliation) };
 QList<Difference> reconciliationOf(const Moment &moment)
 {
     QHash<QString, Request> recorded;
+    for (const Moment::Job &job : moment.jobs()) { // A key on the job outlives the record.
+        const Request request{job.row.scope, job.row.rid, job.row.payload};
+        if (job.row.hasKey())
+            recorded.insert(request.reference(), request);
+    }
     for (const Moment::Record &record : moment.records()) {
         const Request request{record.row.scope, record.row.rid, record.row.payload};
         recorded.insert(request.reference(), request);

@@ -211,6 +211,19 @@ private Q_SLOTS:
         }
     }
 
+    void aKeyedJobAccountsForItsCharge()
+    {
+        for (const auto &[design, differences] : {std::pair(u"payment-phases", 0), {u"payment-with-key", 1}}) {
+            LabTest lab;
+            Run run(LabTest::experiment(design), lab.file(), lab.pool());
+            run.start();
+            LabTest::settle(run);
+            run.deleteRecords();
+            QVERIFY(run.timeline().latest().records().isEmpty());
+            QCOMPARE(reconciliationOf(run.timeline().latest()).size(), differences);
+        }
+    }
+
     /// A record in progress says nothing about a charge yet, so that there is nothing to mend.
     void inProgressIsNotCompared()
     {
