@@ -43,7 +43,7 @@ qreal heightInLines(const SystemDiagram &diagram, bool isUsual)
     const qreal server = kServerHeading + std::max(rows(diagram.workers.size(), kUsualWorker), storage) +
                          (hasFooter(diagram) ? kSlimRow : 0) + kDiagramGap;
     const qreal services = diagram.services.isEmpty() ? 0 : kServiceRow;
-    return std::max(clients, std::max(server, isUsual ? kUsualHeight : 0) + services);
+    return std::max({clients, server, isUsual ? kUsualHeight : 0}) + services;
 }
 
 Tone clientTone(const DiagramClient &client)
@@ -120,7 +120,7 @@ public:
             addFooter(takeBottom(inside, kSlimRow));
         if (!m_diagram.isCovered)
             addServerParts(inside, services);
-        addClients(inside, server.left());
+        addClients(inside, server);
         addCommittedRows();
     }
 
@@ -320,11 +320,11 @@ private:
     }
 
     /// One or two clients are level with their workers.
-    void addClients(const QRectF &beside, qreal serverEdge)
+    void addClients(const QRectF &inside, const QRectF &server)
     {
         const qsizetype count = m_diagram.clients.size();
-        const MessageLanes lanes{serverEdge, m_boxes, count == 1, count > 2};
-        const QRectF level = lanes.isCrowded ? m_area : beside;
+        const MessageLanes lanes{server.left(), m_boxes, count == 1, count > 2};
+        const QRectF level = lanes.isCrowded ? server : inside; // No arrow may end on a service, which is below.
         QRectF column(m_area.left(), level.top(), m_area.width() * kClientsEnd, level.height());
         if (m_diagram.otherClients > 0) {
             const int last = m_diagram.clients.constLast().number, total = int(count) + m_diagram.otherClients;

@@ -89,6 +89,28 @@ private Q_SLOTS:
         QCOMPARE(firstFaultOf(LabTest().run(experiment)), QString());
     }
 
+    void noClientTalksToAService()
+    {
+        for (const auto design : {u"mail-before-commit", u"payment-no-key"}) {
+            Experiment experiment = LabTest::experiment(design);
+            setClients(experiment, 5, ClientMode::DifferentRequests);
+            const Timeline run = LabTest().run(experiment);
+            TimelineModel model(&run);
+            model.update();
+            const SystemDiagram diagram = model.diagramAt(run.events().size(), {}, -1);
+            const auto shapes = layOutDiagram(diagram, SceneFont(QApplication::font()), {.size = {680, 280}}).scene.shapes;
+            const QRectF server = std::ranges::find(shapes, SceneShape::Kind::Frame, &SceneShape::kind)->rect;
+            int arrows = 0;
+            for (const SceneShape &shape : shapes) {
+                if (shape.kind != SceneShape::Kind::Arrow || shape.line.x2() >= server.left())
+                    continue;
+                QVERIFY(shape.line.y2() < server.bottom());
+                ++arrows;
+            }
+            QCOMPARE(arrows, 5);
+        }
+    }
+
     void messagesAndRowsTravel()
     {
         const Timeline run = LabTest().run(LabTest::experiment());
