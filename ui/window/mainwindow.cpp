@@ -233,6 +233,7 @@ void MainWindow::connectPages()
     });
     connect(&m_router, &PageRouter::labCreated, this, [this](LabView *lab) {
         connect(&lab->settings(), &ExperimentModel::edited, this, &MainWindow::refresh);
+        connect(&lab->settings(), &ExperimentModel::originChanged, this, &MainWindow::refresh);
         connect(&lab->settings(), &ExperimentModel::changed, this, &MainWindow::updateStatus);
         connect(lab, &LabView::subjectChanged, this, [this, lab] {
             m_controls->setShowsLiveRun(lab->subject() == PageSubject::LiveRun);

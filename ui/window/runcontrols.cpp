@@ -137,7 +137,11 @@ void RunControls::setShowsLiveRun(bool shows)
 /// The live run does not count while something else is shown, so that Run starts the settings that the user sees.
 LabSession::State RunControls::shownState() const
 {
-    return m_page || !m_showsLiveRun ? LabSession::State::Idle : m_session.state();
+    if (m_page || !m_showsLiveRun)
+        return LabSession::State::Idle;
+    const bool isPaused = m_session.state() == LabSession::State::Paused;
+    const bool awaitsWhatIf = isPaused && m_lab().playback().driver() && m_lab().hasUntriedSettings();
+    return awaitsWhatIf ? LabSession::State::Idle : m_session.state();
 }
 
 void RunControls::update()

@@ -227,6 +227,18 @@ private Q_SLOTS:
         QVERIFY(now().hasLostPower() && verifyVerdict());
     }
 
+    void theRunButtonPlaysAChangeToAPausedSlide()
+    {
+        presentSlides({slideOfKind("live after-commit"), {.recording = {}, .name = "The end"}});
+        goTo("middle");
+        QCOMPARE(find<QAction>("run")->text(), "Resume");
+        QVERIFY(apply("design"));
+        QCOMPARE(find<QAction>("run")->text(), "Run");
+        find<QAction>("run")->trigger();
+        QTRY_COMPARE(now().experiment().design.id, "record-first");
+        QVERIFY(isWhatIf());
+    }
+
     void anOldVerdictNeverStandsUnderANewDesign()
     {
         presentSlides({slideOfKind("live race"), {.recording = {}, .name = "The end"}});
