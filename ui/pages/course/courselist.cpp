@@ -337,9 +337,12 @@ void CourseList::showResult(QTreeWidgetItem &item, const Lesson &lesson, const P
         item.setToolTip(1, effort ? effortText(*task, *effort) : QString());
         return;
     }
-    const int right = progress.right(lesson), graded = lesson.gradedQuestions();
-    const bool isAgain = progress.first.contains(lesson.id);
-    item.setText(1, progress.answered(lesson) > 0
+    const bool isAgain = progress.first.contains(lesson.id) && progress.answered(lesson) > 0;
+    Progress shown = progress;
+    if (!isAgain) // A lesson that has only been reopened keeps its first score.
+        shown.lessons.insert(lesson.id, progress.firstAnswers(lesson.id));
+    const int right = shown.right(lesson), graded = lesson.gradedQuestions();
+    item.setText(1, shown.answered(lesson) > 0
                         ? QStringLiteral("%1/%2").arg(right).arg(graded) + (isAgain ? QStringLiteral(" ↻") : QString())
                         : QString());
     item.setForeground(1, right == graded ? c.good : c.warn);

@@ -29,9 +29,9 @@ void ReviewCode::markKillPoint(const QString &id)
     mark({}, linesOfCrash(m_lines, m_design, place));
 }
 
-void ReviewCode::markMoment(const Moment &moment)
+void ReviewCode::markMoment(const Moment &moment, int worker)
 {
-    mark(linesOfPlace(m_lines, m_design, runningPlaceAt(moment, m_design, -1)),
+    mark(linesOfPlace(m_lines, m_design, runningPlaceAt(moment, m_design, worker)),
          linesOfCrash(m_lines, m_design, crashPlaceAt(moment, m_design)));
 }
 

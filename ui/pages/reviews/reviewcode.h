@@ -17,7 +17,7 @@ public:
     void setReview(const Lesson &review);
     /// Any other text than the ID of a kill point removes the mark.
     void markKillPoint(const QString &id);
-    void markMoment(const Moment &moment);
+    void markMoment(const Moment &moment, int worker);
 
 Q_SIGNALS:
     void killPointPicked(const QString &id);

@@ -59,7 +59,7 @@ void ReviewPlayer::moveTo(qsizetype position)
     const Moment moment = m_viewer.timeline().at(position);
     m_viewer.setPosition(position, moment);
     m_viewer.timelineView()->setExplanation(moment.hasEnded() ? std::optional(explain(moment)) : std::nullopt);
-    Q_EMIT moved(moment);
+    Q_EMIT moved(moment, position > 0 ? m_viewer.timeline().events()[position - 1].worker : -1);
 }
 
 void ReviewPlayer::changeEvent(QEvent *event)

@@ -18,7 +18,8 @@ public:
     void setShowsTables(bool shows) { m_viewer.tables()->setVisible(shows); }
 
 Q_SIGNALS:
-    void moved(const retrylab::Moment &moment);
+    /// `worker` caused the latest event, or is -1.
+    void moved(const retrylab::Moment &moment, int worker);
 
 protected:
     void changeEvent(QEvent *event) override;

@@ -119,6 +119,17 @@ private Q_SLOTS:
         QTest::mouseClick(find<FaultAnswer>("race")->findChild<QToolButton *>(), Qt::LeftButton);
         QVERIFY(textOf("reviewCaption").startsWith("Race: fails (duplicate)."));
         QCOMPARE(run.timeline()->experiment().workers, 2);
+        int markedInserts = 0;
+        for (int position = 1; position <= run.eventCount(); ++position) {
+            const Moment moment = run.timeline()->at(position);
+            const WorkerStatus worker = moment.workers().value(run.timeline()->events()[position - 1].worker);
+            if (!worker.isWorking() || worker.steps(moment.experiment()).value(worker.step) != Step::InsertJob)
+                continue;
+            find<QSlider>("reviewRewind")->setValue(position);
+            QVERIFY(code().extraSelections().constFirst().cursor.selectedText().contains("INSERT INTO jobs"));
+            ++markedInserts;
+        }
+        QVERIFY(markedInserts >= 2); // One for each worker.
         click<QPushButton>("reviewPrimary");
         QCOMPARE(current(), "review-2");
         QVERIFY(list().isVisible() && !run.isVisible());
@@ -179,6 +190,7 @@ private Q_SLOTS:
 
         QTest::mouseClick(missed()[1], Qt::LeftButton);
         QCOMPARE(marks(), "-----");
+        QCOMPARE(list().currentItem()->text(1), "4/5");
         choose("ssfss");
         check();
         click<QPushButton>("reviewPrimary");
