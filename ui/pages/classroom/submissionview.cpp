@@ -172,7 +172,7 @@ void SubmissionView::showMarks()
 void SubmissionView::fitBanner()
 {
     constexpr int leastWindowHeight = 560;
-    m_banner->fitToWindow();
+    m_banner->fitToWindow(2);
     m_banner->setVisible(m_hasHeadline && window()->height() >= leastWindowHeight);
 }
 

@@ -13,20 +13,19 @@
 
 namespace retrylab {
 
-CodingBanner::CodingBanner() : m_title(new FittedLabel), m_detail(new FittedLabel)
+CodingBanner::CodingBanner() : m_title(new FittedLabel), m_detail(new FittedLabel), m_words(new QVBoxLayout)
 {
     QFont bold;
     bold.setBold(true);
     m_title->setFont(bold);
     m_title->setObjectName(QStringLiteral("codingTitle"));
     m_detail->setObjectName(QStringLiteral("codingDetail"));
-    auto *words = new QVBoxLayout;
-    words->setSpacing(0);
-    words->addWidget(m_title, 1);
-    words->addWidget(m_detail, 1);
+    m_words->setSpacing(0);
+    m_words->addWidget(m_title, 1);
+    m_words->addWidget(m_detail, 1);
     auto *row = new QHBoxLayout(this);
     row->setContentsMargins(0, 4, 0, 5);
-    row->addLayout(words, 1);
+    row->addLayout(m_words, 1);
 }
 
 void CodingBanner::showHeadline(const CodingHeadline &headline)
@@ -61,12 +60,14 @@ void CodingBanner::offer(QPushButton &button, bool isOffered, const QString &tex
     button.setVisible(isOffered);
 }
 
-void CodingBanner::fitToWindow()
+void CodingBanner::fitToWindow(int detailShare)
 {
-    setFixedHeight(std::clamp(window()->height() * 2 / 19, 64, 220));
-    const int least = std::min(fontInfo().pixelSize(), height() * 4 / 25);
-    m_title->setPixelRange(least, height() * 7 / 20);
-    m_detail->setPixelRange(least, height() / 5);
+    const int usualHeight = std::clamp(window()->height() * 2 / 19, 64, 220);
+    setFixedHeight(usualHeight * (1 + detailShare) / 2);
+    m_words->setStretchFactor(m_detail, detailShare);
+    const int least = std::min(fontInfo().pixelSize(), usualHeight * 4 / 25);
+    m_title->setPixelRange(least, usualHeight * 7 / 20);
+    m_detail->setPixelRange(least, usualHeight / 5);
 }
 
 void CodingBanner::applyColors()

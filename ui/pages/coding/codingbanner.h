@@ -6,6 +6,7 @@
 
 #include <utility>
 
+class QBoxLayout;
 class QPushButton;
 
 namespace retrylab {
@@ -26,7 +27,8 @@ public:
     QPushButton *addButton(const char *name);
     /// Shows or hides a button from addButton().
     static void offer(QPushButton &button, bool isOffered, const QString &text);
-    void fitToWindow();
+    /// A banner that has only half of the width needs a `detailShare` of 2, which doubles the height of its second text.
+    void fitToWindow(int detailShare = 1);
 
 protected:
     void paintEvent(QPaintEvent *event) override;
@@ -36,6 +38,7 @@ private:
     void applyColors();
 
     FittedLabel *m_title, *m_detail;
+    QBoxLayout *m_words;
     CodingHeadline::Tone m_tone = CodingHeadline::Tone::Neutral;
     qreal m_progress = 0;
 };

@@ -20,6 +20,7 @@
 #include "support/terminal.h"
 #include "ui/pages/classroom/startgrading.h"
 #include "ui/window/showntrace.h"
+#include "widgets/fittedlabel.h"
 #include "window/mainwindow.h"
 
 #include <QCheckBox>
@@ -220,6 +221,11 @@ private Q_SLOTS:
         startGrading();
         waitForGrades();
         verifyRun();
+        auto *detail = find<FittedLabel>("codingDetail");
+        detail->setText(
+            "The job was committed without its record, so the retry inserted another. No transaction was open, so the "
+            "INSERT at line 11 committed by itself. Insert the job and its record in one transaction.");
+        QVERIFY(detail->isVisible() && detail->isWhole());
         find<QSlider>("playbackPosition")->setValue(2);
         student.findChild<QSlider *>()->setValue(2);
         QCOMPARE(find<CodeEditor>()->marks(), student.marksIn("submit.py"));
