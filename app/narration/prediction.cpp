@@ -129,9 +129,9 @@ QString Prediction::beside(const Moment &now) const
     const QString words = isCorrect
                               ? PredictionText::tr("You predicted %1. Correct!").arg(choice)
                               : PredictionText::tr("You predicted %1; the result is %2.").arg(choice, resultText(question, now));
-    // The headline above these words may count charges instead.
-    const bool isAmbiguous = question.of == Counted::Mails && now.wantsCharge();
-    const QString what = isAmbiguous ? PredictionText::tr("Emails: %1").arg(words) : words;
+    QString what = words;
+    if (now.wantsCharge() && question.of != Counted::Jobs) // The headline above these words may count something else.
+        what = (question.of == Counted::Mails ? PredictionText::tr("Emails: %1") : PredictionText::tr("Charges: %1")).arg(words);
     return (question.client < 0 ? what : PredictionText::tr("Client %1: %2").arg(question.client + 1).arg(what)) + u' ';
 }
 

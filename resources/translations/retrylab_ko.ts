@@ -2189,7 +2189,7 @@
     </message>
     <message>
         <source>figures drawn: %1</source>
-        <translation>그린 그림 %1개</translation>
+        <translation>그림 %1개 완료</translation>
     </message>
 </context>
 <context>
@@ -3560,8 +3560,8 @@
 <context>
     <name>Figure</name>
     <message>
-        <source>What happened</source>
-        <translation>실행 과정</translation>
+        <source>Trace</source>
+        <translation>트레이스</translation>
     </message>
     <message>
         <source>Journal modes and levels</source>
@@ -5485,7 +5485,7 @@
     </message>
     <message>
         <source>chosen by</source>
-        <translation>선택한 학생</translation>
+        <translation>선택한 학생 수</translation>
     </message>
     <message>
         <source>Counts the first answer to each question and the best solution to each task. Learners: %1. Files: %2.</source>
@@ -6144,8 +6144,8 @@
         <translation>정답 수(선택 연습 제외)</translation>
     </message>
     <message>
-        <source>For a grade, use the last two columns, which leave out optional practice, as the learner’s hand-in does.</source>
-        <translation>성적에는 학생의 제출용 문서처럼 선택 연습을 뺀 마지막 두 열을 쓰세요.</translation>
+        <source>For a grade, use the last two columns, which leave out optional practice. They count a solved puzzle as a correct answer.</source>
+        <translation>성적에는 선택 연습을 뺀 마지막 두 열을 쓰세요. 해결한 퍼즐은 정답 하나로 셉니다.</translation>
     </message>
     <message>
         <source>First predictions correct: %1 of %2 · Puzzles solved: %3 (without optional practice)</source>
@@ -7181,6 +7181,10 @@
     <message>
         <source>Emails: %1</source>
         <translation>메일 수: %1</translation>
+    </message>
+    <message>
+        <source>Charges: %1</source>
+        <translation>결제 횟수: %1</translation>
     </message>
     <message>
         <source>You predicted %1, but the database is corrupt.</source>
@@ -12733,7 +12737,7 @@
     </message>
     <message>
         <source>%1 (sent by the user)</source>
-        <translation>%1 (사용자가 보냄)</translation>
+        <translation>%1 (수동 전송)</translation>
     </message>
     <message>
         <source>waits for a consumer</source>
@@ -16296,7 +16300,7 @@ MIT 라이선스로 배포합니다. Qt는 GNU LGPL 버전 3에 따라 사용합
     </message>
     <message>
         <source>Figures for a printed column…</source>
-        <translation>인쇄물 한 단 너비의 그림…</translation>
+        <translation>인쇄용 그림(한 단 너비)…</translation>
     </message>
     <message>
         <source>One PNG image for each run, 85 mm wide</source>
@@ -16391,8 +16395,8 @@ MIT 라이선스로 배포합니다. Qt는 GNU LGPL 버전 3에 따라 사용합
         <translation>기본 제공 강의</translation>
     </message>
     <message>
-        <source>Present the 20-minute lecture</source>
-        <translation>20분 강의 발표</translation>
+        <source>Present the supplied lecture in 20 minutes</source>
+        <translation>기본 제공 강의 20분 분량으로 발표</translation>
     </message>
     <message>
         <source>The supplied lecture without its optional slides</source>
@@ -16442,8 +16446,8 @@ MIT 라이선스로 배포합니다. Qt는 GNU LGPL 버전 3에 따라 사용합
         <translation>기본 제공 강의는 슬라이드 %1장, 약 65분 분량입니다. 실험마다 학생에게 예측을 물은 뒤 그 자리에서 실행합니다. 사본을 열어 편집하거나 내보낼 수 있습니다.</translation>
     </message>
     <message>
-        <source>Present the 20-minute lecture</source>
-        <translation>20분 강의 발표</translation>
+        <source>Present it in 20 minutes</source>
+        <translation>20분 분량으로 발표</translation>
     </message>
 </context>
 <context>

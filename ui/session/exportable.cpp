@@ -13,7 +13,7 @@ QString figurePartLabel(FigurePart part)
     case FigurePart::Rail: return FigureText::tr("Steps and kill point");
     case FigurePart::Inside: return FigureText::tr("File operations inside the steps");
     case FigurePart::Diagram: return FigureText::tr("Clients, workers and file");
-    case FigurePart::Timeline: return FigureText::tr("What happened");
+    case FigurePart::Timeline: return FigureText::tr("Trace");
     case FigurePart::Tables: return FigureText::tr("Tables");
     case FigurePart::Matrix: return FigureText::tr("Outcomes at each kill point");
     case FigurePart::Why: return FigureText::tr("Explanation");

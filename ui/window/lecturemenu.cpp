@@ -22,7 +22,7 @@ LectureMenu::LectureMenu(QWidget *window, RunFiles &files, QString workerProgram
     m_presentSupplied = addEntry(*this, u"presentChapter"_s, QT_TR_NOOP("Present the supplied lecture"),
                                  QT_TR_NOOP("A question, a prediction and a live run for each topic"),
                                  [this] { prepareSupplied(Use::Present); });
-    m_presentShort = addEntry(*this, u"presentShortChapter"_s, QT_TR_NOOP("Present the 20-minute lecture"),
+    m_presentShort = addEntry(*this, u"presentShortChapter"_s, QT_TR_NOOP("Present the supplied lecture in 20 minutes"),
                               QT_TR_NOOP("The supplied lecture without its optional slides"),
                               [this] { prepareSupplied(Use::PresentShort); });
     addSeparator();

@@ -107,8 +107,8 @@ Sheet learnersSheet(const Classroom &classroom, const QList<Lesson> &lessons)
                            core.answered(), core.right()});
     }
     sheet.notes << LessonText::tr("“Not finished” covers only lessons that at least half the class has started.")
-                << LessonText::tr(
-                       "For a grade, use the last two columns, which leave out optional practice, as the learner’s hand-in does.")
+                << LessonText::tr("For a grade, use the last two columns, which leave out optional practice. They count a solved "
+                                  "puzzle as a correct answer.")
                 << LessonText::tr(
                        "Stages are shown as the learner’s app reported them. “retrylab grade” runs the code to verify them.");
     return sheet;

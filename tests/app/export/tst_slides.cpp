@@ -291,6 +291,13 @@ private Q_SLOTS:
         QCOMPARE(skipped.feedback(endOf(m_own[1].recording)), "Worst outcome: duplicate");
     }
 
+    void aPredictionOfChargesSaysSo()
+    {
+        const Moment end = LabTest().run(LabTest::experiment(u"payment-with-key")).latest();
+        const Prediction one{{.of = Counted::Charges, .request = end.experiment().request}, 1};
+        QCOMPARE(one.feedback(end).trimmed(), "Charges: You predicted 1. Correct!");
+    }
+
     void everyPowerCutOffersCorruptionAndNamesItsLevel()
     {
         SavedRun step{.recording = m_own[1].recording};

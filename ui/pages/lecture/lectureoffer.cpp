@@ -94,7 +94,7 @@ void LectureOffer::retranslate()
                                 .arg(chapterScenarios().size()));
     m_openSupplied->setText(tr("Open the supplied lecture"));
     m_presentSupplied->setText(tr("Present it"));
-    m_presentShort->setText(tr("Present the 20-minute lecture"));
+    m_presentShort->setText(tr("Present it in 20 minutes"));
     m_ownTitle->setText(tr("Your own lecture"));
     m_ownText->setText(tr("Start with a title slide, or finish a run in the Lab and click “Add to lecture”."));
     m_new->setText(tr("New lecture"));
