@@ -21,7 +21,6 @@ for language in en ko; do
     mogrify -path "resources/pictures/$language" -strip +dither -colors 128 "$home/$language"/*.png
 done
 (cd "$home" && isolated "$bin/retrylab-animation-frames")
-# One palette for all frames makes the file three times smaller.
-convert "$home"/frame-*0.bmp -append +dither -colors 64 -unique-colors "$home/palette.png"
-convert -delay 10 -loop 0 "$home"/frame-*.bmp -layers RemoveDups +dither -remap "$home/palette.png" -layers Optimize \
+# One palette for all frames makes the file much smaller.
+convert -delay 10 -loop 0 "$home"/frame-*.bmp -layers RemoveDups +dither +remap -layers Optimize \
     resources/pictures/lost-reply.gif

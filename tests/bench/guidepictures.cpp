@@ -165,6 +165,7 @@ private Q_SLOTS:
         startGradingIn(window);
         QTRY_VERIFY(window.findChild<QLineEdit *>("gradeCommand")->isEnabled());
         clickIn(window, "nextToReview");
+        QTRY_VERIFY(!window.findChild<CodeEditor *>()->marks().isEmpty());
         save(window, "grading");
     }
 };

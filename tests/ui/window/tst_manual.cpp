@@ -210,7 +210,7 @@ private Q_SLOTS:
             if (!command.summary.isEmpty() && !command.isGroup())
                 commands << command.words().constFirst();
         }
-        QStringList documented = captures(manualPage("commands.md"), "^\\| `([a-z]+)");
+        QStringList documented = captures(manualPage("commands.md").section("\n## ", 0, 0), "^\\| `([a-z]+)");
         commands.removeDuplicates();
         documented.removeDuplicates();
         QVERIFY2(std::ranges::is_permutation(documented, commands), qPrintable(commands.join(u' ')));

@@ -182,7 +182,7 @@ private Q_SLOTS:
         const QString spoken = QAccessible::queryAccessibleInterface(&result("end"))->text(QAccessible::Name);
         QVERIFY2(spoken.startsWith("What is in the database after the retry? ✓"), qPrintable(spoken));
         trigger("startOver");
-        QCOMPARE(scoreOf("05-killed-before-commit"), ""); // Optional practice has no estimate.
+        QCOMPARE(scoreOf("05-killed-before-commit"), "1/2"); // The first answers still count.
         QCOMPARE(field("killed").answer(), "");
     }
 
