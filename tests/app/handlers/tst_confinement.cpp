@@ -224,7 +224,8 @@ sys.exit("error: tidied " + notes)
     void removingTheParentFolderIsTheProgramsFailure_data() { tidyingReachesOnlyPrivateFolders_data(); }
     void removingTheParentFolderIsTheProgramsFailure()
     {
-        write("class/ada.py", "import shutil\nshutil.rmtree('..')\n" + m_correct);
+        // Since Python 3.13, rmtree() ignores that the folder is already gone, so only open() fails.
+        write("class/ada.py", "import shutil\nshutil.rmtree('..')\nopen('log.txt', 'w')\n" + m_correct);
         const Ended ended = gradeOrTest("class/ada.py");
         const QString output = ended.out + ended.err;
         QVERIFY2(output.contains("The program stopped with an error") && !output.contains("this computer"), qPrintable(output));
