@@ -114,8 +114,10 @@ public:
         constexpr qsizetype maxFiles = 20;
         QStringList missing = m_missingCharacters;
         missing.removeDuplicates();
-        return missing.isEmpty() ? m_errors
-                                 : m_errors + QList{Error{ErrorCode::LettersMissing, abridgedList(missing, maxFiles, u"; "), {}}};
+        QList<Error> errors = m_errors;
+        if (!missing.isEmpty())
+            errors << Error{ErrorCode::LettersMissing, abridgedList(missing, maxFiles, u"; "), {}};
+        return errors;
     }
 
     QList<Error> write(const Invocation &call, bool createsFolder)
