@@ -68,7 +68,8 @@ private Q_SLOTS:
     {
         const Timeline ran = LabTest().run(LabTest::experiment());
         m_run = {ran.experiment(), {}, ran.events()};
-        QVERIFY(saveRuns({{m_run}}, m_inputs.filePath("runs")) && saveRuns({{m_run, "caption"}}, m_inputs.filePath("lecture")));
+        QVERIFY(saveRuns({{m_run}}, m_inputs.filePath("runs")));
+        QVERIFY(saveRuns({{m_run, "caption"}}, m_inputs.filePath("lecture")));
     }
 
     void workNeedsForce_data()

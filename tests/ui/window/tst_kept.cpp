@@ -247,7 +247,7 @@ private Q_SLOTS:
         const auto drag = [this](const QList<QUrl> &urls) {
             QMimeData data;
             data.setUrls(urls);
-            QDragEnterEvent enter(QPoint(50, 50), Qt::CopyAction, &data, Qt::LeftButton, {});
+            QT_IGNORE_DEPRECATIONS(QDragEnterEvent enter(QPoint(50, 50), Qt::CopyAction, &data, Qt::LeftButton, {});)
             enter.ignore();
             QApplication::sendEvent(m_window.get(), &enter);
             if (!enter.isAccepted())

@@ -393,7 +393,8 @@ private Q_SLOTS:
         const Recording run{traffic, {}, LabTest().run(traffic).events()};
         const QList<qsizetype> moments = keyMomentsOf(traffic, run.events);
         const QString path = m_folder->filePath("lecture.retrylab");
-        QVERIFY(moments.size() == 2 && saveRuns({{.recording = run}}, path));
+        QCOMPARE(moments.size(), 2);
+        QVERIFY(saveRuns({{.recording = run}}, path));
         m_window->openGiven(path);
         QTRY_VERIFY(find<SavedRunBar>());
         click<QToolButton>("editAsLecture");

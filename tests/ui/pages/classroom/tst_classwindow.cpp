@@ -47,7 +47,7 @@ class TestClassWindow : public QObject, WindowTest
     {
         QMimeData data;
         data.setUrls({QUrl::fromLocalFile(m_folder->filePath(name))});
-        QDragEnterEvent enter(QPoint(50, 50), Qt::CopyAction, &data, Qt::LeftButton, {});
+        QT_IGNORE_DEPRECATIONS(QDragEnterEvent enter(QPoint(50, 50), Qt::CopyAction, &data, Qt::LeftButton, {});)
         QApplication::sendEvent(m_window.get(), &enter);
         QDropEvent drop({50, 50}, Qt::CopyAction, &data, Qt::LeftButton, {});
         QApplication::sendEvent(m_window.get(), &drop);
