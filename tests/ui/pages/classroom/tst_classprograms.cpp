@@ -294,7 +294,7 @@ private Q_SLOTS:
         open({{"ada.py", "import os; raise SystemExit(f'error in process {os.getpid()}')"},
               {"ben.py", markerStatement("$TMPDIR/" + marker) + "import signal; signal.pause()\n"}});
         startGrading();
-        QTRY_VERIFY(isBenRunning());
+        QTRY_VERIFY(isBenRunning() && cell(0, 8).contains("error in process")); // The two may run at the same time.
         QTest::keyClick(m_window.get(), Qt::Key_Escape);
         waitForGrades();
         QCOMPARE(status(), "Graded: 0 of 2, to review: 1, remaining: 1");
