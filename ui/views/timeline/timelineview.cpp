@@ -11,6 +11,7 @@
 #include "widgets/taborder.h"
 
 #include <QKeyEvent>
+#include <QScopedValueRollback>
 #include <QVBoxLayout>
 
 namespace retrylab {
@@ -294,10 +295,12 @@ void TimelineView::invalidate()
         this, [this] { isVisible() ? refresh() : void(); }, Qt::QueuedConnection);
 }
 
+/// Showing or hiding a part can resize this view. The refresh that a resize asks for then waits for this one to end.
 void TimelineView::refresh() const
 {
-    if (!std::exchange(m_isStale, false))
+    if (m_isRefreshing || !std::exchange(m_isStale, false))
         return;
+    const QScopedValueRollback isRefreshing(m_isRefreshing, true);
     m_model.update();
     const bool hasTrace = !showsOnlyDiagram() && (m_given || m_picture.hasTrace()), hadFocus = m_trace->hasFocus();
     const bool keepsFocus = hadFocus && m_eventCount == 0 && !showsOnlyDiagram(); // Until the first event of a new run.
@@ -461,7 +464,7 @@ bool TimelineView::event(QEvent *event)
         (event->type() == QEvent::Resize && m_picture.hidesLaterRows))
         refreshExpectation();
     if (event->type() == QEvent::Resize) {
-        m_isStale = true;
+        invalidate();
         refresh();
     }
     return QFrame::event(event);

@@ -135,6 +135,7 @@ private:
     std::optional<bool> m_wantsFolded;
     bool m_hasDiagram = true, m_showsControls = true, m_isCovered = false, m_isAnimated = false;
     mutable bool m_isStale = true;
+    mutable bool m_isRefreshing = false;
     DiagramView *m_diagram;
     OverviewView *m_overview;
     TraceView *m_trace;

@@ -12,6 +12,7 @@
 #include <QTest>
 #include <QTextDocumentFragment>
 #include <QToolTip>
+#include <QVBoxLayout>
 
 using namespace retrylab;
 
@@ -96,6 +97,33 @@ private Q_SLOTS:
         story.handle(0, 0);
         view.eventsAppended();
         QCOMPARE(view.position(), 20);
+    }
+
+    /// Showing the trace applies the pending layout, which gives the view room for the diagram instead.
+    void hidesTheTraceOfASlideThatGrowsWhileItAppears()
+    {
+        WrittenRun story = runOfClients(1);
+        QWidget slide;
+        auto *view = new TimelineView;
+        auto *caption = new QWidget;
+        auto *rows = new QVBoxLayout(&slide);
+        rows->addWidget(view);
+        rows->addWidget(caption);
+        caption->setFixedHeight(400);
+        view->setPresented(true);
+        view->setTimeline(&story.timeline());
+        view->setPosition(0);
+        slide.resize(900, slide.minimumSizeHint().height());
+        slide.show();
+        QVERIFY(QTest::qWaitForWindowExposed(&slide));
+        const int lowHeight = view->height();
+
+        caption->hide();
+        view->setPosition(3);
+        const TraceView &trace = view->traceView();
+        QVERIFY(view->height() > lowHeight);
+        QTRY_VERIFY(!trace.isVisible());
+        QVERIFY(view->diagramView().isVisible());
     }
 
     void showsTheLatestChangeByAnotherProgram()
