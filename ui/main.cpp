@@ -8,6 +8,7 @@
 #include "pages/lab/labview.h"
 #include "storage/labfile/scratchfolder.h"
 #include "storage/labfile/sqlitefile.h"
+#include "support/base/logging.h"
 #include "support/files/settingsfile.h"
 #include "support/i18n/contexts.h"
 #include "support/i18n/language.h"
@@ -78,15 +79,6 @@ std::thread readFonts()
         return std::thread(init);
 #endif
     return {};
-}
-
-/// Drops two Qt warnings that are normal on a server or in a build and that the user cannot act on.
-void hideHarmlessWarnings()
-{
-    static const QtMessageHandler standard = qInstallMessageHandler([](QtMsgType type, const QMessageLogContext &context, const QString &text) {
-        if (!text.startsWith(u"QStandardPaths: XDG_RUNTIME_DIR not set") && !text.startsWith(u"This plugin does not support"))
-            standard(type, context, text);
-    });
 }
 
 /// Qt calls exit() when the display server ends. Static objects would then be destroyed while other threads still use them.

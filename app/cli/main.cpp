@@ -3,6 +3,7 @@
 #include "cli/output.h"
 #include "storage/labfile/labfile.h"
 #include "storage/labfile/scratchfolder.h"
+#include "support/base/logging.h"
 #include "support/files/typedpath.h"
 #include "support/i18n/contexts.h"
 #include "support/i18n/language.h"
@@ -104,6 +105,7 @@ int main(int argc, char *argv[])
 #ifdef Q_OS_UNIX
     std::signal(SIGXFSZ, SIG_IGN); // Exceeding the file size limit is then reported as a write error.
 #endif
+    hideHarmlessWarnings();
     ignoreMissingTemporaryFolder();
     disableSqliteMemoryStatistics();
     useUtf8Console();

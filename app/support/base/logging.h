@@ -9,4 +9,7 @@ const QLoggingCategory &workerLog();
 const QLoggingCategory &fileLog();
 const QLoggingCategory &checkerLog();
 
+/// Drops the Qt warnings that the user cannot act on.
+void hideHarmlessWarnings();
+
 } // namespace retrylab

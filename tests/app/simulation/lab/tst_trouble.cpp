@@ -89,7 +89,8 @@ private Q_SLOTS:
         const OrdinaryUser user;
         const Ended ended = limitedRun(resource, limit, "env", command);
         QVERIFY2(ended.code == 3 || (mayDo && ended.code == 0), qPrintable(QString("%1: %2").arg(ended.code).arg(ended.err)));
-        QCOMPARE(ended.code == 0, ended.err.isEmpty());
+        QVERIFY2((ended.code == 0) == ended.err.isEmpty(), qPrintable(ended.err));
+        QVERIFY2(!ended.err.contains("QProcess"), qPrintable(ended.err));
         if (ended.err.contains("worker")) // Not a missing program: the message names the limit.
             QVERIFY2(ended.err.contains(resource == RLIMIT_NOFILE ? "ulimit -n" : "ulimit -u"), qPrintable(ended.err));
     }
