@@ -1,6 +1,6 @@
 cmake_minimum_required(VERSION 3.25)
 project(RetryLab VERSION 2.0.0 LANGUAGES CXX)
-set(RETRYLAB_RELEASE_DATE 2027-01-09)
+set(RETRYLAB_RELEASE_DATE 2027-01-10)
 
 if(CMAKE_SOURCE_DIR STREQUAL CMAKE_BINARY_DIR)
     message(FATAL_ERROR "Build in a folder of its own: cmake --preset release. (Remove CMakeCache.txt and CMakeFiles here.)")
