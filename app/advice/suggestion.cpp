@@ -24,10 +24,19 @@ void switchToTraffic(Experiment &experiment)
     setClientsWithDefaults(experiment, kSuggestedTrafficClients, ClientMode::Continuous);
 }
 
-bool hadFaultOfClass(const Moment &end, FaultClass fault)
+/// The same kill can be harmless in one run and harmful in another, for example because only one was reconciled.
+bool hadKillElsewhere(const Moment &end, const FaultPlace &place)
+{
+    const auto &kill = end.kill();
+    if (end.totals().kills == 0 || !kill)
+        return false;
+    return killedWhere(end.experiment(), kill->step, kill->op, kill->relay).fault.place != place;
+}
+
+bool hadOtherFaultOfClass(const Moment &end, FaultClass fault, const Experiment &counterexample)
 {
     switch (fault) {
-    case FaultClass::Kill: return end.totals().kills > 0;
+    case FaultClass::Kill: return hadKillElsewhere(end, counterexample.fault.place);
     case FaultClass::Race: return end.experiment().sharedRequest && end.experiment().clients > 1;
     case FaultClass::PowerCut: return end.hasLostPower();
     default: return false;
@@ -52,8 +61,8 @@ std::optional<Suggestion> nextFault(const Moment &end, const GuaranteeTable &tab
             continue;
         if (!guarantee.failure || isRunOf(guarantee.failure->experiment, run))
             return std::nullopt;
-        return Suggestion{
-            Suggestion::Kind::Counterexample, guarantee.failure->experiment, {}, fault, hadFaultOfClass(end, fault)};
+        const Experiment &next = guarantee.failure->experiment;
+        return Suggestion{Suggestion::Kind::Counterexample, next, {}, fault, hadOtherFaultOfClass(end, fault, next)};
     }
     Experiment traffic;
     traffic.design = run.design;

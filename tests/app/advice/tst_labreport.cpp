@@ -410,6 +410,21 @@ private Q_SLOTS:
         }
     }
 
+    void theSameKillIsNotCalledAnother()
+    {
+        RunPlan reconciled{LabTest::experiment(u"payment-no-key", "before-commit"), {RunPlan::Action::Reconcile}};
+        setClients(reconciled.experiment, 5, ClientMode::DifferentRequests);
+        RunPlan notRetried{LabTest::experiment(u"effect-only", "before-reply")};
+        notRetried.experiment.policy.tries = 1;
+        for (const RunPlan &plan : {reconciled, notRetried}) {
+            const std::optional<Suggestion> next = play(plan).report.suggestion;
+            QVERIFY2(next && next->experiment.fault.place == plan.experiment.fault.place, qPrintable(plan.description()));
+            QCOMPARE(next->label(), "Next: a kill breaks it");
+        }
+        const Played elsewhere = play({LabTest::experiment(u"effect-only", "before-insert-job")});
+        QCOMPARE(elsewhere.report.suggestion.value_or(Suggestion()).label(), "Next: another kill breaks it");
+    }
+
     void aCorrectCommitIsNotRed()
     {
         const Played played = play(cutAt(u"outbox-mark-first", "relay-before-send-message", {Journal::Wal, Synchronous::Full}));
