@@ -8,18 +8,6 @@ namespace retrylab {
 
 namespace {
 
-/// A fault that is set for a later request moves into the part that is run.
-Experiment shortenedForTrial(Experiment experiment)
-{
-    constexpr int latestFault = FixSearch::trafficRequests - 10;
-    if (!experiment.isTraffic() || experiment.trafficRequests <= FixSearch::trafficRequests)
-        return experiment;
-    experiment.trafficRequests = FixSearch::trafficRequests;
-    experiment.cutAfterRequests = std::min(experiment.cutAfterRequests, latestFault);
-    experiment.fault.target.request = std::min(experiment.fault.target.request, latestFault);
-    return experiment;
-}
-
 bool hasWithstoodFault(const Moment &end, const Moment &control)
 {
     const MissedFault missed = missedFaultOf(end);
@@ -29,6 +17,17 @@ bool hasWithstoodFault(const Moment &end, const Moment &control)
 }
 
 } // namespace
+
+Experiment withShortTraffic(Experiment experiment)
+{
+    constexpr int latestFault = FixSearch::trafficRequests - 10;
+    if (!experiment.isTraffic() || experiment.trafficRequests <= FixSearch::trafficRequests)
+        return experiment;
+    experiment.trafficRequests = FixSearch::trafficRequests;
+    experiment.cutAfterRequests = std::min(experiment.cutAfterRequests, latestFault);
+    experiment.fault.target.request = std::min(experiment.fault.target.request, latestFault);
+    return experiment;
+}
 
 FixSearch::FixSearch(QList<Fix> fixes, const QString &folder, WorkerPool &pool, Callback finished)
     : m_fixes(std::move(fixes)), m_finished(std::move(finished)), m_executor(folder, pool)
@@ -70,7 +69,7 @@ void FixSearch::run(const Experiment &experiment, const std::function<void(const
         m_ends.append({experiment, result.end});
         then(result.end);
     };
-    m_executor.submit({shortenedForTrial(experiment), finish});
+    m_executor.submit({withShortTraffic(experiment), finish});
 }
 
 } // namespace retrylab

@@ -27,4 +27,7 @@ private:
     RunExecutor m_executor;
 };
 
+/// Limits traffic to FixSearch::trafficRequests. A fault that is set for a later request moves into the part that is run.
+Experiment withShortTraffic(Experiment experiment);
+
 } // namespace retrylab

@@ -1,5 +1,6 @@
 #include "window/picture.h"
 
+#include "advice/fixsearch.h"
 #include "pages/lab/labview.h"
 #include "support/files/atomicwrite.h"
 #include "window/mainwindow.h"
@@ -28,6 +29,7 @@ void takePicture(MainWindow &window, const QString &file, QSize size)
                      [giveUp](const Error &error) { giveUp(error.text()); });
     window.session().disconnect(&window.controls()); // Nobody is there to be asked.
     window.view().predictions().setRequired(false);
+    window.view().setExperiment(withShortTraffic(window.view().experiment()));
     QObject::connect(&window.session(), &LabSession::othersRows, &window, [&window, giveUp] {
         giveUp(MainWindow::tr("%1 contains rows that the experiment would delete. Specify a new file, or omit the file argument.").arg(window.session().file()));
     });

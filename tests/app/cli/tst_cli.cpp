@@ -1,10 +1,13 @@
 #include "model/design/designfile.h"
+#include "model/experiment/clientmode.h"
+#include "model/experiment/savedexperiment.h"
 #include "support/files/typedpath.h"
 #include "support/labtest.h"
 #include "support/terminal.h"
 
 #include <QDir>
 #include <QJsonArray>
+#include <QJsonDocument>
 #include <QJsonObject>
 #include <QProcess>
 #include <QSettings>
@@ -95,6 +98,27 @@ private Q_SLOTS:
         QCOMPARE(countsByShell(file), "2,1");
         settings.sync();
         QVERIFY(settings.value("hideOutcomes").toBool());
+    }
+
+    SLOW void pictureEndsSavedTraffic()
+    {
+        const QTemporaryDir folder;
+        const QHash<QString, QString> scratch{{"XDG_CONFIG_HOME", folder.path()},
+                                              {"XDG_DATA_HOME", folder.path()},
+                                              {"XDG_RUNTIME_DIR", folder.path()},
+                                              {"QT_QPA_PLATFORM", "offscreen"}};
+        Experiment traffic = LabTest::experiment(u"one-commit");
+        setClientsWithDefaults(traffic, 5, ClientMode::Continuous);
+        const QByteArray saved = QJsonDocument(savedExperiment(traffic)).toJson(QJsonDocument::Compact);
+        QSettings settings(folder.filePath("retrylab/retrylab.conf"), QSettings::IniFormat);
+        settings.setValue("experiment", saved);
+        settings.sync();
+        const QString file = folder.filePath("lab.sqlite"), picture = file + ".png";
+        const Ended ended = retrylabRun({"window", file, "--picture", picture}, scratch);
+        QVERIFY2(ended.code == 0 && QFile::exists(picture), qPrintable(ended.err));
+        QCOMPARE(countsByShell(file), "100,100");
+        settings.sync();
+        QCOMPARE(settings.value("experiment").toByteArray(), saved);
     }
 
     /// Commands that select among the kill points still need one.
