@@ -14220,8 +14220,8 @@
         <translation>Moodle의 채점 워크시트나 Canvas에서 내보낸 성적부의 사본에 점수를 넣습니다</translation>
     </message>
     <message>
-        <source>The saved feedback pages are out of date. Save them again.</source>
-        <translation>바뀐 내용이 피드백 페이지에 반영되지 않았습니다. 다시 저장하세요.</translation>
+        <source>The saved feedback pages may be out of date. Save them again.</source>
+        <translation>저장한 피드백 페이지가 최신이 아닐 수 있습니다. 다시 저장하세요.</translation>
     </message>
     <message>
         <source>Saved automatically for when you reopen this class. Export again after any change.</source>
@@ -14232,8 +14232,8 @@
         <translation>검토 내용이 충돌하는 제출물: %1</translation>
     </message>
     <message>
-        <source>Grades have changed since you filled in the gradebook.</source>
-        <translation>성적부를 채운 뒤에 채점 결과가 바뀌었습니다.</translation>
+        <source>Grades may have changed since you filled in the gradebook.</source>
+        <translation>성적부를 채운 뒤에 채점 결과가 바뀌었을 수 있습니다.</translation>
     </message>
     <message>
         <source>The grades could not be saved. Keep this window open while saving is retried. %1</source>

@@ -256,9 +256,9 @@ QString ClassProgramsView::statusText() const
     if (isIdle && !m_pagesMessage.isEmpty())
         lines << m_pagesMessage;
     if (isIdle && m_pages == Export::Outdated)
-        lines << tr("The saved feedback pages are out of date. Save them again.");
+        lines << tr("The saved feedback pages may be out of date. Save them again.");
     if (isIdle && m_gradebook == Export::Outdated)
-        lines << tr("Grades have changed since you filled in the gradebook.");
+        lines << tr("Grades may have changed since you filled in the gradebook.");
     if (isIdle && lines.size() == 1 && !m_session.readError())
         lines << tr("Saved automatically for when you reopen this class. Export again after any change.");
     return lines.join(u'\n');

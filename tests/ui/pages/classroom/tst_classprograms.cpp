@@ -348,7 +348,7 @@ private Q_SLOTS:
         QCOMPARE(bytesOfFile(m_folder->filePath("filled.csv")), copyWith(kCanvasCopy, "0.00", "15.00"));
         QVERIFY(!(QFile::permissions(m_folder->filePath("filled.csv")) & (QFile::ReadGroup | QFile::ReadOther)));
         find<QDoubleSpinBox>("gradeScore")->setValue(1);
-        QVERIFY2(status().contains("pages are out of date") && status().contains("since you filled in"), qPrintable(status()));
+        QVERIFY2(status().contains("pages may be out of date") && status().contains("since you filled in"), qPrintable(status()));
     }
 
     SLOW void gradesAndEditsOutliveTheWindow()
