@@ -11,6 +11,7 @@ constexpr std::array kHarmlessWarnings{
     u"QStandardPaths: XDG_RUNTIME_DIR not set", // Normal on a server.
     u"This plugin does not support",            // Normal without a display.
     u"QProcessPrivate::createPipe",             // The start is retried, or fails with an error that names the limit.
+    u"QProcess: Cannot create pipe",            // The same, as newer versions of Qt word it.
 };
 
 } // namespace
